@@ -1,8 +1,9 @@
-"""Play the scenario that a command's options ask for, whether stored, typed or generated from the runbook."""
+"""Play the scenario that a command's options ask for, whether stored, standard, typed or generated from the runbook."""
 
 from argparse import Namespace
 
-from designer.cli.scenario import generated_name, scenario_from
+from designer.cli.scenario import generated_name, scenario_from, standard_name
+from designer.engine.narration.actions import action_title
 from designer.engine.run import PlayedScenario, run
 from designer.model.design import Design
 from designer.model.project import Project
@@ -18,6 +19,9 @@ def play(arguments: Namespace, project: Project, design: Design) -> PlayedScenar
     if (name := generated_name(arguments, project, design)) is not None:
         return play_generated(name, design, arguments.clock)
     scenario = scenario_from(arguments, project, design)
+    if standard_name(arguments, project, design) is not None:
+        title = action_title(design, scenario.every_action()[0])
+        return PlayedScenario(title, scenario, run(design, scenario))
     if scenario.from_runbook is None:
         return PlayedScenario(scenario.name, scenario, run(design, scenario))
 

@@ -1,6 +1,7 @@
-"""Scenario options: a sequence of ``--do``, a saved or generated ``--scenario``, or the flags of a timed run.
+"""Scenario options: a sequence of ``--do``, a ``--scenario`` by name, or the flags of a timed run.
 
-Those give at most one move, and failures and repairs at absolute times.
+A name means a scenario that is saved in the project, or else a standard one or one from the runbook.
+The flags give at most one move, and failures and repairs at absolute times.
 """
 
 import re
@@ -13,6 +14,7 @@ from designer.cli.projects import find_lun, find_node, find_vm
 from designer.cli.targets import LONGEST_TARGET, milliseconds_after, split_time, typed_target
 from designer.cli.usage import Options, UsageError, shortened
 from designer.editing.support.stale_scenarios import why_not_playable
+from designer.engine.standard_scenarios.catalogue import STANDARD_NAMES, applicable_names, standard_scenario
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.scenario import (
@@ -26,6 +28,7 @@ from designer.model.scenario import (
     ScenarioName,
 )
 from designer.resilience.cluster.fault_syntax import format_target
+lazy from designer.runbook.scenarios.generate import names_for
 
 _MOVEMENTS = {
     "migrate": MovementKind.LIVE,
@@ -67,7 +70,7 @@ def add_scenario_options(options: Options) -> None:
     about_cancel = msg("cancel the migration of a VM, or all migrations; repeatable")
     options.repeatable("--cancel", metavar="[VM]@SECONDS", about=about_cancel)
     about_scenario = msg(
-        "a scenario that is saved in the project, or one from the runbook: {names}", names=GENERATED_NAMES
+        "a scenario that is saved in the project, or one of these: {names}", names=(*STANDARD_NAMES, *GENERATED_NAMES)
     )
     options.once("--scenario", metavar="NAME", about=about_scenario)
     options.option(
@@ -97,20 +100,34 @@ def _chosen_movements(arguments: Namespace) -> list[str]:
 
 def generated_name(arguments: Namespace, project: Project, design: Design) -> str | None:
     """Return the name of the generated scenario that the options ask for, if any. A saved one comes first."""
+    name = _unsaved_name(arguments, project, design)
+    return name if name in GENERATED_NAMES else None
+
+
+def standard_name(arguments: Namespace, project: Project, design: Design) -> str | None:
+    """Return the name of the standard scenario that the options ask for, if any. A saved one comes first."""
+    name = _unsaved_name(arguments, project, design)
+    return name if name in STANDARD_NAMES else None
+
+
+def _unsaved_name(arguments: Namespace, project: Project, design: Design) -> str | None:
+    """Return the name after ``--scenario``, unless it means a saved scenario."""
     _refuse_mixed_options(arguments)
     name: str | None = arguments.scenario
-    if name not in GENERATED_NAMES:
-        return None
-    saved = _find_saved(name, project, design)
+    saved = None if name is None else _find_saved(name, project, design)
     # One that is saved for another design does not stand in the way of the design that was asked for.
     is_for_another = saved is not None and arguments.design is not None and saved.design not in {None, design.id}
     return name if saved is None or is_for_another else None
 
 
-def scenario_from(arguments: Namespace, project: Project, design: Design) -> Scenario:
-    """Build the scenario from the options, or find the saved one. Raises ``UsageError`` and ``UnknownElement``."""
-    _refuse_mixed_options(arguments)
-    if arguments.scenario is not None:
+def scenario_from(arguments: Namespace, project: Project, design: Design, *, adds_failover: bool = True) -> Scenario:
+    """Build the scenario from the options, or find it by name. Raises ``UsageError`` and ``UnknownElement``.
+
+    ``adds_failover`` applies to a standard scenario, as in :func:`standard_scenario`.
+    """
+    if (name := standard_name(arguments, project, design)) is not None:
+        scenario = standard_scenario(design, name, adds_failover=adds_failover)
+    elif arguments.scenario is not None:
         scenario = _saved_scenario(arguments.scenario, project, design)
     elif arguments.do:
         sequence = tuple(typed_action(text, design) for text in arguments.do)
@@ -156,15 +173,14 @@ def _parse_clock(text: str) -> int:
 
 
 def _find_saved(name: str, project: Project, design: Design) -> Scenario | None:
-    listed_first = sorted(project.scenarios, key=lambda scenario: not scenario.is_listed)
-    named = (scenario for scenario in listed_first if name in {scenario.id, scenario.name})
+    named = (scenario for scenario in project.scenarios if name in {scenario.id, scenario.name})
     return min(named, key=lambda scenario: scenario.design not in {None, design.id}, default=None)
 
 
 def _saved_scenario(name: str, project: Project, design: Design) -> Scenario:
     saved = _find_saved(name, project, design)
     if saved is None:
-        known = tuple(dict.fromkeys((*(scenario.id for scenario in project.scenarios), *GENERATED_NAMES)))
+        known = _playable_names(project, design)
         message = msg("The project has no scenario “{name}”. Available: {known}.", name=shortened(name), known=known)
         raise UnknownElement("scenario-unknown", message)
     if saved.design is not None and saved.design != design.id:
@@ -177,6 +193,18 @@ def _saved_scenario(name: str, project: Project, design: Design) -> Scenario:
     if reason := why_not_playable(saved, design):
         raise UnknownElement("scenario-stale", reason)
     return saved
+
+
+def _playable_names(project: Project, design: Design) -> tuple[str, ...]:
+    """Return the names that ``--scenario`` plays. A scenario that is saved for another design plays in that one."""
+    names = []
+    for saved in project.scenarios:
+        own_design = design if saved.design is None else project.design(saved.design)
+        if why_not_playable(saved, own_design) is None:
+            names.append(saved.id)
+    names += applicable_names(design)
+    names += [name.value for name in names_for(design)]
+    return tuple(dict.fromkeys(names))
 
 
 def _movement(arguments: Namespace, design: Design) -> Movement | None:

@@ -11,6 +11,7 @@ A ``Simulation`` can be continued, so an action at the end of a scenario costs o
 ``resilience`` for every decision that the failure matrix also makes, and tests require the two to agree.
 
 ``sequence`` says when each action begins, whether it is allowed, and what came of it.
+``standard_scenarios`` makes the scenarios that every project has by name.
 ``operations`` reacts to faults and requests, ``cluster`` is the Cluster service, and ``transfer`` times what crosses
 the links. ``narration`` words the steps, ``replica`` joins the runs of two clusters, and ``verify`` checks the engine.
 

@@ -91,11 +91,6 @@ class Project(Frozen):
         )
 
     @property
-    def listed_scenarios(self) -> tuple[Scenario, ...]:
-        """The scenarios that the window shows."""
-        return tuple(scenario for scenario in self.scenarios if scenario.is_listed)
-
-    @property
     def presented_ids(self) -> tuple[str, ...]:
         """The ids of the recommended design, and then of those that were issued, the latest first."""
         ids = [self.recommended] if self.recommended else []

@@ -220,7 +220,6 @@ class Scenario(Frozen):
     ``is_in_document`` is described in the high-level design and on a slide.
 
     ``begins_at_min`` is the start time in minutes after midnight, which matters for failback windows.
-    Without ``is_listed``, the window does not show it: the samples keep such scenarios for scripts that name them.
     """
 
     id: IdText
@@ -230,7 +229,6 @@ class Scenario(Frozen):
     actions: tuple[Action, ...] = ()
     note: str = Field(default="", max_length=4000)
     begins_at_min: int = Field(default=USUAL_START_MIN, ge=0, le=24 * 60 - 1)
-    is_listed: bool = True
     sequence: tuple[Action, ...] = Field(default=(), max_length=MOST_ACTIONS, fail_fast=True)
     from_runbook: ScenarioName | None = None
     site: IdText | None = None

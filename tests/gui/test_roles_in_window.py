@@ -4,9 +4,9 @@ import pytest
 
 from designer.app.canvas.placer import Placer
 from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
-from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter
 from designer.app.panels.fields.field_table import sections_of
 from designer.app.panels.properties.resources_dialog import ResourcesDialog
+from designer.engine.standard_scenarios.offer import ScenarioParameter
 from designer.model.scenario import ActionKind
 from designer.model.workload import WorkloadKind
 from tests.support.added_roles import FILE_SERVER, project_with_roles

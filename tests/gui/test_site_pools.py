@@ -2,8 +2,8 @@
 
 import pytest
 
-from designer.app.modes.simulate.scenarios.standard_scenarios import standard_failures
 from designer.app.panels.fields.field_table import sections_of
+from designer.engine.standard_scenarios.catalogue import standard_failures
 from designer.model.link import SanProtocol
 from designer.planning.network.layouts import with_san
 from tests.unit.editing.support.test_site_pools import stages

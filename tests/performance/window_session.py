@@ -176,7 +176,7 @@ class Waiter(QTimer):
         return self._pages.document.is_current
 
     def _play_patch_night(self):
-        from designer.app.modes.simulate.scenarios.standard_scenarios import generated_scenarios  # noqa: PLC0415 - as late as in the program
+        from designer.app.modes.simulate.scenarios.scenario_titles import generated_scenarios  # noqa: PLC0415 - as late as in the program
 
         offers = generated_scenarios(self._workspace.controller.design)
         self._pages.simulate.run_scenario(

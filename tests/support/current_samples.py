@@ -29,7 +29,7 @@ from designer.model.project_data.register import (
     Translation,
 )
 from designer.model.requirements import USUAL_GROWTH_PERCENT, AcceptedStorage, Tier, TierTargets
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import (
     ACTIVECLUSTER,
     HYPER_V_REPLICA,
@@ -56,12 +56,9 @@ _Text = tuple[str, str]
 """A text in English and in Czech."""
 
 _AUTHOR = ("Infrastructure architecture", "Architektura infrastruktury")
-_SITE_LOSS = ("Loss of the primary site", "Ztráta primární lokality")
-_NODE_LOSS = ("Loss of P1", "Ztráta P1")
 _LINKS_CUT = ("All links between the sites cut", "Přerušení všech linek mezi lokalitami")
 _BOTH_ROUTES = f"link:{LAN}+link:{LAN}-b"
 _MIRRORED = ("Every write is mirrored synchronously.", "Každý zápis se synchronně zrcadlí.")
-_MIGRATION = ("Live migration to the secondary site", "Živá migrace do sekundární lokality")
 _NO_DATA_LOST = Targets(data_loss_s=0, recovery_s=900, availability_percent=99.99)
 
 
@@ -104,9 +101,6 @@ class _Sample:
             Action(kind=ActionKind.FAIL, target=target, at_ms=turn * 600_000) for turn, target in enumerate(targets)
         )
         self._scenarios.append(Scenario(id=scenario_id, name=self.text(name), actions=actions))
-
-    def move(self, scenario_id: str, name: _Text, movement: Movement) -> None:
-        self.scenario(scenario_id, name, movement=movement)
 
     def scenario(self, scenario_id: str, name: _Text, **fields: object) -> None:
         self._scenarios.append(Scenario(id=scenario_id, name=self.text(name), **fields))
@@ -181,7 +175,6 @@ _SITE_REQUIREMENT = (
     "All VMs restart automatically within 15 minutes of the loss of either site.",
     "Po ztrátě kterékoli lokality se všechny VM automaticky restartují do 15 minut.",
 )
-_LIVE = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
 
 
 _NAMED_VMS: tuple[tuple[str, int, int, int, float], ...] = (
@@ -397,9 +390,6 @@ def active_active() -> Project:
             "Dva větší nody v každé lokalitě. Méně serverů, ale porucha nodu restartuje čtvrtinu VM.",
         ),
     )
-    made.move("live-migration", _MIGRATION, _LIVE)
-    made.failure("array-loss", ("Loss of the primary array", "Ztráta primárního pole"), "array:array-p")
-    made.failure("site-loss", _SITE_LOSS, "site:site-p")
     made.failure("links-cut", _LINKS_CUT, f"link:{REPLICATION}+{_BOTH_ROUTES}")
     made.failure(
         "mediator-then-link",
@@ -523,17 +513,6 @@ def stretch_or_replicate() -> Project:
     )
     for label in (("3+3 stretched", "3+3 roztažený"), ("3+2 Replica",) * 2, ("3+0 single-site", "3+0 lokální")):
         made.text(label)
-    planned = Movement(kind=MovementKind.PLANNED_FAILOVER)
-    made.scenario("planned-failover", ("Planned failover", "Plánovaný failover"), design=replica, movement=planned)
-    made.scenario(
-        "site-loss",
-        ("Loss of the primary site, and failover", "Ztráta primární lokality a failover"),
-        design=replica,
-        actions=(
-            Action(kind=ActionKind.FAIL, target="site:site-p"),
-            Action(kind=ActionKind.REPAIR, target="failover", at_ms=30 * 60_000),
-        ),
-    )
     made.scenario(
         "wan-cut",
         ("WAN cut for four hours", "Přerušení WAN na čtyři hodiny"),
@@ -543,7 +522,6 @@ def stretch_or_replicate() -> Project:
             Action(kind=ActionKind.REPAIR, target=f"link:{LAN}", at_ms=240 * 60_000),
         ),
     )
-    made.failure("node-loss", _NODE_LOSS, "node:p1")
     made.entry(
         "req-01",
         RegisterKind.REQUIREMENT,
@@ -602,13 +580,6 @@ def storage_replica() -> Project:
             "Dva nody a jedno pole v každé lokalitě. Každá lokalita je zdrojem CSV, který používají její VM.",
         ),
     )
-    made.move("live-migration", _MIGRATION, _LIVE)
-    made.move(
-        "move-volume",
-        ("Move a CSV to the secondary site", "Přesun CSV do sekundární lokality"),
-        Movement(kind=MovementKind.MOVE_VOLUME, lun="lun-01", to="s1"),
-    )
-    made.failure("site-loss", _SITE_LOSS, "site:site-p")
     made.failure("nodes-loss", ("Both secondary nodes lost", "Ztráta obou sekundárních nodů"), "nodes:site-s")
     made.requirements(_SITE_REQUIREMENT)
     return made.project(
@@ -670,7 +641,6 @@ def existing_cluster() -> Project:
     made.add(
         improved, ("The same servers and arrays, with the gaps closed.", "Stejné servery a pole, bez slabých míst.")
     )
-    made.failure("site-loss", _SITE_LOSS, "site:site-p")
     project = made.project(
         "improved",
         ("Improve the cluster instead of replacing it.", "Cluster vylepšit, nikoli vyměnit."),
@@ -701,10 +671,7 @@ def s2d_campus() -> Project:
         storage = replace(usual_choice(S2D_CAMPUS, nodes, nodes), volumes=2 * nodes)
         racks = Blueprint(nodes, nodes, WitnessPlace.CLOUD, vms=22, storage=storage, distance_km=1)
         made.design(replace(racks, node_size=node_sizes(Era.W2025)[0]), description)
-    made.move("live-migration", ("Live migration to the other rack", "Živá migrace do druhého racku"), _LIVE)
-    made.failure("node-loss", _NODE_LOSS, "node:p1")
     made.failure("rack-loss", ("Loss of rack 1", "Ztráta racku 1"), "site:site-p")
-    made.failure("lan-cut", ("Both routes between the racks cut", "Přerušení obou tras mezi racky"), _BOTH_ROUTES)
     made.failure("link-cut", ("Link between the racks cut", "Přerušení linky mezi racky"), _BOTH_ROUTES)
     made.requirements(
         (

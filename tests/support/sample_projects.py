@@ -54,21 +54,6 @@ from tests.support.sample_translations import CZECH
 GIB = 1024
 FOLDER = Path(__file__).resolve().parents[2] / "samples"
 
-_FOR_SCRIPTS = {
-    "all-at-once",
-    "array-loss",
-    "lan-cut",
-    "lateral-migration",
-    "link-cut",
-    "live-migration",
-    "move-volume",
-    "node-loss",
-    "planned-failover",
-    "rack-loss",
-    "site-loss",
-}
-"""The scenarios that Simulate offers anyway. Scripts name them, so the samples keep them unlisted."""
-
 _CONFIRMED_ASSUMPTIONS = {
     "article": (THIRD_SITE, WRITE_RATE, NO_BACKUP),
     "three-variants": (THIRD_SITE, WRITE_RATE),
@@ -100,7 +85,7 @@ def all_projects() -> dict[str, Project]:
         guest = "Windows Server 2025" if name in current else "Windows Server 2008 R2 SP1"
         guest = "Windows Server 2022" if project.today else guest
         confirmed = _with_confirmed_facts(_with_guest(project, guest), _CONFIRMED_ASSUMPTIONS.get(name, ()))
-        finished[name] = _with_unlisted(with_texts(name, confirmed))
+        finished[name] = with_texts(name, confirmed)
     return finished
 
 
@@ -119,11 +104,6 @@ def _with_confirmed_facts(project: Project, assumption_ids: tuple[str, ...]) -> 
         stated = [fact.id for fact in (*TARGETS, HEADROOM, VCPU_RATIO) if fact.read(design)[""] is not None]
         designs.append(CONFIRMED.write(design, dict.fromkeys((*stated, *assumption_ids), True)))
     return project.evolve(designs=tuple(designs))
-
-
-def _with_unlisted(project: Project) -> Project:
-    scenarios = (scenario.evolve(is_listed=scenario.id not in _FOR_SCRIPTS) for scenario in project.scenarios)
-    return project.evolve(scenarios=tuple(scenarios))
 
 
 def _in_two_languages(project: Project, czech: tuple[tuple[str, str], ...]) -> Project:
@@ -286,43 +266,13 @@ def _small(blueprint: Blueprint, node_id: str) -> bool:
 
 
 def _article_scenarios() -> tuple[Scenario, ...]:
-    def movement(scenario_id: str, name: str, to: str, note: str) -> Scenario:
-        return Scenario(
-            id=scenario_id,
-            name=name,
-            design="two-plus-one",
-            movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to=to),
-            note=note,
-        )
-
     return (
-        movement(
-            "live-migration",
-            "Live migration to the secondary site",
-            "s1",
-            "Memory goes first; then VM, disk and Cluster Enabler go offline, the arrays swap roles, and all come "
-            "online in the reverse order.",
-        ),
-        movement(
-            "lateral-migration",
-            "Live migration inside the primary site",
-            "p2",
-            "The same VM moves to the other local node. It stays on its array, so there is no R1/R2 swap.",
-        ),
-        _failure("node-loss", "Loss of P1", "two-plus-one", (("node:p1", 0),), "The VMs restart on P2."),
-        _failure(
-            "site-loss",
-            "Loss of the primary site",
-            "two-plus-one",
-            (("site:site-p", 0),),
-            "One vote of three is not a majority: an administrator must force quorum.",
-        ),
-        _failure(
-            "lan-cut",
-            "LAN between the sites cut",
-            "two-plus-one",
-            ((f"link:{LAN}", 0),),
-            "Two votes of three stay at the primary site; nothing moves.",
+        Scenario(
+            id="lateral-migration",
+            name="Live migration inside the primary site",
+            design="two-plus-one",
+            movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="p2"),
+            note="The VM moves to the other local node. It stays on its array, so there is no R1/R2 swap.",
         ),
         _failure(
             "rolling-disaster",
@@ -457,8 +407,6 @@ def quorum() -> Project:
         recommended="two-plus-one-adjusted",
         recommendation_reason="Three servers fail over as well as four do, once P2 has no vote.",
         scenarios=(
-            _failure("site-loss", "Loss of the primary site", None, (("site:site-p", 0),)),
-            _failure("lan-cut", "LAN between the sites cut", None, ((f"link:{LAN}", 0),)),
             _failure("witness-then-node", "Witness first, then P1", None, (("witness", 0), ("node:p1", 600_000))),
         ),
     )
@@ -505,7 +453,6 @@ def lan_cut() -> Project:
         recommended=race.id,
         recommendation_reason="Only 1+1 fails over automatically when a site is lost; the race is the price of that.",
         scenarios=(
-            _failure("lan-cut", "LAN between the sites cut", None, ((f"link:{LAN}", 0),)),
             _failure(
                 "lan-and-share",
                 "LAN and share lost together",

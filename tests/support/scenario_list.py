@@ -6,9 +6,9 @@ from PySide6.QtWidgets import QApplication, QDialogButtonBox, QMenu
 
 from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
-from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.engine.kernel.timeline import Moment
+from designer.engine.standard_scenarios.offer import ScenarioParameter
 
 
 def moment_of(page: SimulatePage) -> Moment:

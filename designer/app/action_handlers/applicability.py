@@ -20,7 +20,7 @@ from designer.model.surroundings import ExternalBox
 from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.model.workload import VirtualMachine
-lazy from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
+lazy from designer.engine.standard_scenarios.by_architecture import scenarios_of
 
 _Refusals = Iterator[tuple[str, Message]]
 """Action ids, separated by spaces, with their reason."""

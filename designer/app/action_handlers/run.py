@@ -13,8 +13,8 @@ from designer.base.texts import msg
 from designer.model.scenario import Scenario
 lazy from designer.app.modes.compare.joint_player import JointPlayer
 lazy from designer.app.modes.simulate.playback import Playback
-lazy from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 lazy from designer.app.modes.simulate.simulate_page import SimulatePage
+lazy from designer.engine.standard_scenarios.by_architecture import scenarios_of
 lazy from designer.resilience.cluster.fault_syntax import failing, format_target
 
 

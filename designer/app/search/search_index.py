@@ -199,7 +199,7 @@ class SearchIndex(QObject):
 
     def _scenario_entries(self) -> Iterator[PaletteEntry]:
         design = self._controller.design
-        for scenario in self._controller.project.listed_scenarios:
+        for scenario in self._controller.project.scenarios:
             if design is not None and scenario.design in {None, design.id}:
                 note = self._context.text(msg("saved scenario"))
                 search = folded(f"> {scenario.name} {scenario.note} {note}")

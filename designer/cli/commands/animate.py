@@ -9,7 +9,13 @@ from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
 from designer.cli.playing import play
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input, write_deliverable
-from designer.cli.scenario import add_scenario_options, generated_name, has_scenario_options, scenario_from
+from designer.cli.scenario import (
+    add_scenario_options,
+    generated_name,
+    has_scenario_options,
+    scenario_from,
+    standard_name,
+)
 from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
 from designer.film.film import Film
@@ -98,10 +104,12 @@ def _event(arguments: Namespace, project: Project) -> JointEvent:
     errors = []
     for design in project.designs:
         try:
-            scenario = scenario_from(arguments, project, design)
+            # In the joint film, each variant adds the failover that it needs.
+            scenario = scenario_from(arguments, project, design, adds_failover=False)
         except DesignerError as error:
             errors.append(error)
         else:
-            is_named = arguments.scenario is not None and bool(scenario.sequence)
+            is_saved = arguments.scenario is not None and standard_name(arguments, project, design) is None
+            is_named = is_saved and bool(scenario.sequence)
             return (joint_saved if is_named else joint_scenario)(project.designs, scenario)
     raise errors[0]

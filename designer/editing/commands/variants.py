@@ -218,7 +218,7 @@ class AddScenario(BaseCommand, frozen=True):
         return msg("Add scenario {name}", name=shortened(self.name))
 
     def apply(self, project: Project) -> Project:
-        taken = [scenario.name for scenario in project.listed_scenarios]
+        taken = [scenario.name for scenario in project.scenarios]
         scenario = Scenario(
             id=self.new_id(project),
             name=free_name(self.name.strip(), taken),

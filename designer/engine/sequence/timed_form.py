@@ -6,9 +6,11 @@ migration's own prechecks do that, and the run goes on until every timer has run
 """
 
 from collections.abc import Callable, Iterable, Iterator
+from operator import attrgetter
 
 from msgspec.structs import replace
 
+from designer.base.errors import UnknownElement
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import EventQueue, Priority
@@ -24,6 +26,8 @@ from designer.model.scenario import (
     Scenario,
     action_of,
 )
+
+_settings_of = attrgetter("begins_at_min", "from_runbook", "site", "additions")
 
 
 def timed_entries(plan: Plan, scenario: Scenario) -> list[Entry]:
@@ -120,6 +124,16 @@ def actions_in_order(scenario: Scenario) -> tuple[Action, ...]:
         scripted_places = (place for place, action in enumerate(sequence, 1) if not action.injected)
         sequence.insert(max(scripted_places, default=0), move)
     return tuple(sequence)
+
+
+def has_same_events(first: Scenario, second: Scenario) -> bool:
+    """Whether two scenarios do the same, whatever their names and their form."""
+    if _settings_of(first) != _settings_of(second):
+        return False
+    try:
+        return actions_in_order(first) == actions_in_order(second)
+    except UnknownElement:  # an incomplete move in a file
+        return first == second
 
 
 def single_failure(target: str, *, scenario_id: str = "failure") -> Scenario:

@@ -262,7 +262,6 @@ _LABELS: dict[str, Message] = {
     "is_alive_ms": msg("IsAlive interval"),
     "is_example": msg("Example prices"),
     "is_in_document": msg("Show in document and slides"),
-    "is_listed": msg("Listed in Simulate"),
     "passages": msg("Own wording"),
     "generated": msg("Generated text"),
     "long_text": msg("Wording in the document"),

@@ -18,4 +18,6 @@ What an upgrade does not keep as it is:
 - A passage's `edition` and `facts` are dropped. Wording of a text that was rewritten, or that has facts, is to check.
 - The wording of a passage that is no longer generated moves into its chapter's text.
 - A decision's `options` and `weights` become paragraphs of its reason, or further rows if it cannot hold them.
+- A scenario's `is_listed` is dropped. Where it was false, so is the scenario, if the standard scenario with its id
+  plays the same and no document refers to it.
 """

@@ -104,6 +104,8 @@ def likely_schema(document: Document) -> int:
         return 15
     if any("options" in entry for entry in objects_in(document, "registers")):
         return 16
+    if any("is_listed" in scenario for scenario in objects_in(document, "scenarios")):
+        return 16
     return SCHEMA
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from designer.model.project import Project
 from designer.persistence.migrations.cut_passages import CUT_IN_FORMAT_17, without_cut_passages
+from designer.persistence.migrations.hidden_scenarios import take_hidden_ids, without_standard_twins
 from designer.persistence.migrations.issued_star import with_issued_variant_starred
 from designer.persistence.migrations.older_prices.forms import take_older_prices
 from designer.persistence.migrations.older_prices.upgrade import with_converted_prices
@@ -21,7 +22,9 @@ from designer.persistence.migrations.vendor_support import with_confirmed_suppor
 
 def completed_project(document: dict[str, Any], schema: int, validate: Callable[[dict[str, Any]], Project]) -> Project:
     """Return the project of a file that had this ``schema``, from the ``document`` that ``chain`` has converted."""
+    hidden_ids = take_hidden_ids(document)
     project = _completed_up_to_16(document, schema, validate) if schema < 16 else validate(document)
+    project = without_standard_twins(project, hidden_ids)
     return project.evolve(document=without_cut_passages(project.document, project, CUT_IN_FORMAT_17))
 
 

@@ -24,6 +24,7 @@ RETIRED_KEYS = frozenset(
         "edition",
         "facts",
         "growth_percent",
+        "is_listed",
         "options",
         "other",
         "outside_bill",

@@ -8,12 +8,6 @@ from functools import cache
 import pytest
 
 from designer.analysis.run import analyse
-from designer.app.modes.simulate.scenarios.standard_scenarios import (
-    has_same_events,
-    parameters_of,
-    standard_failures,
-    standard_moves,
-)
 from designer.assets.loader import sample_names
 from designer.assets.samples import SAMPLES, sample
 from designer.base.errors import UnknownElement
@@ -22,6 +16,9 @@ from designer.comparison.proposal.propose import ProposalScope, proposal_command
 from designer.costs.bill import costs
 from designer.costs.parts import parts_of
 from designer.editing.requirements.table import GROWTH
+from designer.engine.sequence.timed_form import has_same_events
+from designer.engine.standard_scenarios.catalogue import standard_failures, standard_moves
+from designer.engine.standard_scenarios.offer import parameters_of
 from designer.model.prices import PriceList
 from designer.model.requirements import FactOrigin
 from designer.model.scenario import MovementKind
@@ -154,14 +151,16 @@ def test_scenarios_name_targets_that_their_designs_have(name):
                 design.node(scenario.movement.to)
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_no_saved_scenario_repeats_one_that_simulate_offers(name):
-    project = sample_project(name)
+def test_a_saved_scenario_repeats_one_that_simulate_offers_only_to_keep_a_released_id():
+    repeats = set()
+    for project in map(sample_project, NAMES):
+        for saved in project.scenarios:
+            design, wanted = project.design(saved.design or project.recommended), parameters_of(saved)
+            offers = (*standard_moves(design, wanted), *standard_failures(design, wanted))
+            if any(has_same_events(offer.scenario, saved) for offer in offers):
+                repeats.add(saved.id)
 
-    for saved in project.listed_scenarios:
-        design, wanted = project.design(saved.design or project.recommended), parameters_of(saved)
-        offers = (*standard_moves(design, wanted), *standard_failures(design, wanted))
-        assert not any(has_same_events(offer.scenario, saved) for offer in offers), saved.id
+    assert repeats == {"lateral-migration", "all-at-once", "rack-loss", "link-cut"}
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -38,7 +38,7 @@ from designer.film.joint.events import joint_failure, joint_saved, joint_scenari
 from designer.model.design import Design
 from designer.model.scenario import Action, Scenario
 lazy from designer.app.modes.compare.joint_player import JointPlayer
-lazy from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID
+lazy from designer.engine.standard_scenarios.offer import AD_HOC_ID
 lazy from designer.film.replay import scenario_of
 
 _DEBOUNCE_MS = 250

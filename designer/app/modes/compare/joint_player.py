@@ -185,7 +185,7 @@ class JointPlayer(QFrame):
     def _list_events(self, played: JointEvent) -> None:
         names = {name for design in self.designs for name in names_for(design)}
         generated = (joint_generated(name) for name in ScenarioName if name in names)
-        saved = (joint_saved(self.designs, scenario) for scenario in self._controller.project.listed_scenarios)
+        saved = (joint_saved(self.designs, scenario) for scenario in self._controller.project.scenarios)
         events = (*joint_events(self.designs), *generated, *saved, played)
         by_title = {self._context.text(event.title): event for event in events}
         self._events = list(by_title.values())

@@ -13,7 +13,7 @@ from designer.app.modes.simulate.outlook.outlooks import Outlooks
 from designer.app.modes.simulate.outlook.status_panel import StatusPanel
 from designer.app.modes.simulate.playback import Playback
 from designer.app.modes.simulate.scenarios.edits import editable, has_settled
-from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
+from designer.app.modes.simulate.scenarios.scenario_titles import scenario_title
 from designer.app.modes.simulate.transport import TransportBar
 from designer.app.modes.simulate.views.film_screen import FilmScreen
 from designer.app.modes.simulate.views.phase_ruler import PhaseRuler, handle_playback_key

@@ -17,14 +17,10 @@ from designer.app.modes.simulate.run_request import RunRequest, adapted
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.modes.simulate.scenario_column import ScenarioColumn
 from designer.app.modes.simulate.scenarios import edits
+from designer.app.modes.simulate.scenarios.assessed_failure import assessed_failure
 from designer.app.modes.simulate.scenarios.history import HistoryStep, ScenarioHistory
 from designer.app.modes.simulate.scenarios.line_rows import LineRow
-from designer.app.modes.simulate.scenarios.standard_scenarios import (
-    AD_HOC_ID,
-    assessed_failure,
-    has_same_events,
-    scenario_title,
-)
+from designer.app.modes.simulate.scenarios.scenario_titles import scenario_title
 from designer.app.modes.simulate.simulation_job import Runner, RunNews, RunOrder, is_continuation, play_in_worker
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.runtime.background import JobOutcome
@@ -36,6 +32,8 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.actions import action_title
+from designer.engine.sequence.timed_form import has_same_events
+from designer.engine.standard_scenarios.offer import AD_HOC_ID
 from designer.film.film import Film
 from designer.film.next_action import delay_after_run_ms, due_ms, is_decision, next_action, next_recovery, run_up_to
 from designer.film.script import Script
@@ -508,7 +506,7 @@ class SimulatePage(QWidget):
             )
             return
         saved = tuple(
-            scenario for scenario in self._controller.project.listed_scenarios if scenario.design in {None, design.id}
+            scenario for scenario in self._controller.project.scenarios if scenario.design in {None, design.id}
         )
         self.column.chooser.set_design(design, saved)
         if request is not None and request.design is design:

@@ -9,7 +9,6 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton
 
 from designer.app.document.document_controller import Mode
-from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.modes.simulate.views.node_tray import with_node_tray
 from designer.app.runtime.background import TaskRunner
@@ -17,6 +16,7 @@ from designer.app.services.notices import NoticeSeverity
 from designer.app.window.main_window import MainWindow
 from designer.drawing.graphics.marks import texts_of
 from designer.engine.kernel.state import VmCondition
+from designer.engine.standard_scenarios.failures import failure
 from designer.model.project import Project
 from designer.model.scenario import ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint

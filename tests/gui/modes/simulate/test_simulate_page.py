@@ -4,7 +4,6 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 
 from designer.app.document.document_controller import Mode
-from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.modes.simulate.views.event_rows import EventWording
 from designer.drawing.graphics.scene import Scene
@@ -12,6 +11,8 @@ from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.variants import AddScenario
 from designer.engine.kernel.timeline import RunOutcome
+from designer.engine.standard_scenarios.failures import failure
+from designer.engine.standard_scenarios.offer import ScenarioParameter
 from designer.film import stretches
 from designer.film.script import script_of
 from designer.model.project import Project

@@ -1,10 +1,12 @@
 """Simulate offers and shows what the design's storage product has, and nothing else."""
 
 from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
-from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure, scenario_title
+from designer.app.modes.simulate.scenarios.scenario_titles import scenario_title
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.base.texts import ENGLISH
 from designer.engine.run import run
+from designer.engine.standard_scenarios.failures import failure
+from designer.engine.standard_scenarios.offer import ScenarioParameter
 from designer.model.storage.catalogue import SRDF_CE, STORAGE_REPLICA
 from tests.support.product_designs import design_on
 from tests.support.scenario_list import click_row, set_parameter, titles

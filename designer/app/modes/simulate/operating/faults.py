@@ -3,9 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.base.lazy import cached_property
 from designer.engine.kernel.state import CLUSTER
+from designer.engine.standard_scenarios.by_architecture import scenarios_of
 from designer.infrastructure.storage.lookup import kind_for
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design

@@ -8,18 +8,14 @@ from PySide6.QtWidgets import QCheckBox, QMenu, QSizePolicy, QToolButton, QWidge
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import LEFT, aligned, column, grows, row
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
-from designer.app.modes.simulate.scenarios.standard_scenarios import (
-    AD_HOC_ID,
-    LONGEST_NAME,
-    has_same_events,
-    is_empty,
-    scenario_title,
-)
+from designer.app.modes.simulate.scenarios.scenario_titles import LONGEST_NAME, is_empty, scenario_title
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import icon_button, link_button, push_button
 from designer.base.texts import msg, msg_in
 from designer.editing.commands.variants import AddScenario, RemoveScenario, ReplaceScenario
+from designer.engine.sequence.timed_form import has_same_events
+from designer.engine.standard_scenarios.offer import AD_HOC_ID
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 
@@ -73,12 +69,12 @@ class SavedScenarios(QWidget):
 
     def saved_as(self, design: Design, scenario: Scenario) -> Scenario | None:
         """A scenario that was saved for another variant counts as a new one here."""
-        listed = self._controller.project.listed_scenarios
-        return next((saved for saved in listed if saved.id == scenario.id and saved.design in {None, design.id}), None)
+        stored = self._controller.project.scenarios
+        return next((saved for saved in stored if saved.id == scenario.id and saved.design in {None, design.id}), None)
 
     def is_unsaved(self, scenario: Scenario) -> bool:
         """A single action is quickly repeated, and a scenario that was removed is not wanted."""
-        known = (*self._controller.project.listed_scenarios, *self._removed)
+        known = (*self._controller.project.scenarios, *self._removed)
         is_composed = len(scenario.sequence) > 1 or bool(scenario.additions)
         return is_composed and not any(has_same_events(other, scenario) for other in known)
 

@@ -8,22 +8,15 @@ from PySide6.QtWidgets import QComboBox, QLabel, QMenu, QPushButton, QSizePolicy
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import STRETCH, column, form, row
-from designer.app.modes.simulate.scenarios.standard_scenarios import (
-    AD_HOC_ID,
-    Offer,
-    ScenarioParameter,
-    edited_title,
-    generated_scenarios,
-    has_same_events,
-    parameters_of,
-    standard_failures,
-    standard_moves,
-)
+from designer.app.modes.simulate.scenarios.scenario_titles import edited_title, generated_scenarios
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import named
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.support.stale_scenarios import why_not_playable
+from designer.engine.sequence.timed_form import has_same_events
+from designer.engine.standard_scenarios.catalogue import standard_failures, standard_moves
+from designer.engine.standard_scenarios.offer import AD_HOC_ID, Offer, ScenarioParameter, parameters_of
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 
@@ -98,9 +91,10 @@ class ScenarioChooser(QWidget):
     def select(self, scenario: Scenario) -> None:
         """Name the scenario that is shown; for a standard one, show its parameters."""
         self.current = None
-        if scenario.id == AD_HOC_ID and not scenario.sequence[1:]:
-            self._wanted |= parameters_of(scenario)
-            self._apply_parameters()
+        if scenario.id == AD_HOC_ID:
+            if not scenario.sequence[1:]:
+                self._wanted |= parameters_of(scenario)
+                self._apply_parameters()
             self.current = next((offer for offer in self.offers if has_same_events(offer.scenario, scenario)), None)
         self.title = self._context.text(self._title_of(scenario))
         self._show_title()

@@ -4,7 +4,7 @@ from PySide6.QtCore import QTime
 from PySide6.QtWidgets import QComboBox, QFormLayout, QLineEdit, QPlainTextEdit, QTimeEdit, QWidget
 
 from designer.app.layouts import column, form
-from designer.app.modes.simulate.scenarios.standard_scenarios import LONGEST_NAME
+from designer.app.modes.simulate.scenarios.scenario_titles import LONGEST_NAME
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import pad_spin_box, styled_label

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from designer.base.texts import Message, msg
+from designer.engine.standard_scenarios.offer import AD_HOC_ID
 from designer.infrastructure.topology.down import Down
 from designer.model.architecture import Architecture
 from designer.model.design import Design
@@ -16,14 +17,12 @@ from designer.resilience.failover.options import choose_node_apart, designed_nei
 
 class OneSiteScenarios:
     links_title = msg("The LAN")
-    site_moves: tuple[ActionKind, ...] = ()
-    """The moves of all VMs that need no cluster."""
     impossible_losses = frozenset({LossKind.FAILOVER, LossKind.RACE, LossKind.FABRIC_SHARED})
 
     def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
         return design.network_links
 
-    def racing_sites(self, design: Design) -> list[str]:
+    def racing_sites(self, _design: Design) -> list[str]:
         """Return the sites that race for the witness when the LAN fails, the usual winner first."""
         return []
 
@@ -43,7 +42,7 @@ class OneSiteScenarios:
         if (target := self.target_for(design, role, owners)) is None:
             return self._no_target(role)
         move = Action(kind=ActionKind.MIGRATE if role.is_vm else ActionKind.MOVE, target=role.id, to=target)
-        return Scenario(id="run", name=role.name, sequence=(move,))
+        return Scenario(id=AD_HOC_ID, name=role.name, sequence=(move,))
 
     def _no_target(self, role: VirtualMachine) -> Message:
         return msg("{name} has no other possible owner.", name=role.name)
@@ -66,14 +65,13 @@ class StretchedScenarios(OneSiteScenarios):
 
 class TwoClustersScenarios(OneSiteScenarios):
     links_title = msg("The link between the sites")
-    site_moves = (ActionKind.PLANNED_FAILOVER,)
     impossible_losses = frozenset({LossKind.RACE, LossKind.FABRIC_SHARED})
 
-    def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
+    def degradable_links(self, _design: Design) -> tuple[NetworkLink, ...]:
         return ()
 
-    def move_of(self, design: Design, role: VirtualMachine) -> Scenario:
-        return Scenario(id="run", name=design.label, sequence=(Action(kind=ActionKind.PLANNED_FAILOVER),))
+    def move_of(self, design: Design, _role: VirtualMachine) -> Scenario:
+        return Scenario(id=AD_HOC_ID, name=design.label, sequence=(Action(kind=ActionKind.PLANNED_FAILOVER),))
 
 
 _SCENARIOS = {
