@@ -120,13 +120,10 @@ def _unsaved_name(arguments: Namespace, project: Project, design: Design) -> str
     return name if saved is None or is_for_another else None
 
 
-def scenario_from(arguments: Namespace, project: Project, design: Design, *, adds_failover: bool = True) -> Scenario:
-    """Build the scenario from the options, or find it by name. Raises ``UsageError`` and ``UnknownElement``.
-
-    ``adds_failover`` applies to a standard scenario, as in :func:`standard_scenario`.
-    """
+def scenario_from(arguments: Namespace, project: Project, design: Design) -> Scenario:
+    """Build the scenario from the options, or find it by name. Raises ``UsageError`` and ``UnknownElement``."""
     if (name := standard_name(arguments, project, design)) is not None:
-        scenario = standard_scenario(design, name, adds_failover=adds_failover)
+        scenario = standard_scenario(design, name)
     elif arguments.scenario is not None:
         scenario = _saved_scenario(arguments.scenario, project, design)
     elif arguments.do:

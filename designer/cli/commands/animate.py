@@ -20,7 +20,14 @@ from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
 from designer.film.film import Film
 from designer.film.joint.courses import joint_courses
-from designer.film.joint.events import JointEvent, joint_events, joint_generated, joint_saved, joint_scenario
+from designer.film.joint.events import (
+    JointEvent,
+    joint_events,
+    joint_generated,
+    joint_saved,
+    joint_scenario,
+    joint_standard,
+)
 from designer.film.joint.film import JointFilm
 from designer.film.joint.protection import for_export
 from designer.film.playable import Playable
@@ -95,21 +102,21 @@ def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -
 
 def _event(arguments: Namespace, project: Project) -> JointEvent:
     """Read the options for the first variant that has what they name."""
+    begins_at_min = USUAL_START_MIN if arguments.clock is None else arguments.clock
     if all(generated_name(arguments, project, design) for design in project.designs):
-        begins_at_min = USUAL_START_MIN if arguments.clock is None else arguments.clock
         return joint_generated(ScenarioName(arguments.scenario), begins_at_min)
+    if all(standard_name(arguments, project, design) for design in project.designs):
+        return joint_standard(project.designs, arguments.scenario, begins_at_min)
     listed = next((event for event in joint_events(project.designs) if arguments.fail == [event.key]), None)
     if listed and not has_scenario_options(Namespace(**vars(arguments) | {"fail": []})):
         return listed
     errors = []
     for design in project.designs:
         try:
-            # In the joint film, each variant adds the failover that it needs.
-            scenario = scenario_from(arguments, project, design, adds_failover=False)
+            scenario = scenario_from(arguments, project, design)
         except DesignerError as error:
             errors.append(error)
         else:
-            is_saved = arguments.scenario is not None and standard_name(arguments, project, design) is None
-            is_named = is_saved and bool(scenario.sequence)
+            is_named = arguments.scenario is not None and bool(scenario.sequence)
             return (joint_saved if is_named else joint_scenario)(project.designs, scenario)
     raise errors[0]

@@ -129,6 +129,10 @@ def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
 
 def _course(design: Design, event: JointEvent, designs: Sequence[Design], *, play: _Play) -> VariantCourse:
     what = event.what
+    if own_event := dict(event.own_events).get(design.id):
+        course = _course(design, own_event, (design,), play=play)
+        is_other_failure = isinstance(own_event.what, str) and own_event.title != event.title
+        return replace(course, cause=failure_name((design,), own_event.key)) if is_other_failure else course
     if not _runs_vms(design):
         return VariantCourse(design, msg("VMs cannot run") if design.vms else msg("No VMs yet"))
     if isinstance(what, Scenario):

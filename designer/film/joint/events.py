@@ -11,6 +11,7 @@ from designer.base.errors import UnknownElement
 from designer.base.texts import Message, as_message, msg, msg_in
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.timed_form import actions_in_order
+from designer.engine.standard_scenarios.catalogue import applicable_names, standard_scenario
 from designer.film.joint.counterparts import design_with_targets, parsed_fault
 from designer.film.titles import sequence_title
 from designer.infrastructure.storage.racks import worded_for
@@ -28,12 +29,14 @@ class JointEvent(Struct, frozen=True):
     """``what`` is a kind of failure, a fault expression, or a scenario.
 
     All variants play the same failure of a kind: ``target``, or else the one that ``shared_failure`` chooses.
+    Of a standard scenario, a variant plays its ``own_events`` entry, which names its own elements.
     """
 
     key: str
     title: Message
     what: FailureKind | str | Scenario
     target: str | None = None
+    own_events: tuple[tuple[str, JointEvent], ...] = ()
 
 
 def joint_events(designs: Sequence[Design]) -> tuple[JointEvent, ...]:
@@ -71,6 +74,21 @@ def joint_generated(name: ScenarioName, begins_at_min: int = USUAL_START_MIN) ->
 def joint_saved(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     """A saved scenario goes by its name."""
     return replace(joint_scenario(designs, scenario), title=as_message(scenario.name))
+
+
+def joint_standard(designs: Sequence[Design], name: str, begins_at_min: int = USUAL_START_MIN) -> JointEvent:
+    """Let each variant play its own form of a standard scenario. The first that has one gives the title.
+
+    Raises ``UnknownElement`` if the scenario applies to no variant.
+    """
+    applicable = [design for design in designs if name in applicable_names(design)]
+    own_events = []
+    for design in applicable or designs:
+        # The course of a failure adds the failover that it needs.
+        scenario = standard_scenario(design, name, adds_failover=False).evolve(begins_at_min=begins_at_min)
+        own_events.append((design.id, joint_scenario((design,), scenario)))
+    _, first_event = own_events[0]
+    return replace(first_event, own_events=tuple(own_events))
 
 
 def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
