@@ -9,12 +9,25 @@ from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
 from designer.cli.playing import play
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input, write_deliverable
-from designer.cli.scenario import add_scenario_options, generated_name, has_scenario_options, scenario_from
+from designer.cli.scenario import (
+    add_scenario_options,
+    generated_name,
+    has_scenario_options,
+    scenario_from,
+    standard_name,
+)
 from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
 from designer.film.film import Film
 from designer.film.joint.courses import joint_courses
-from designer.film.joint.events import JointEvent, joint_events, joint_generated, joint_saved, joint_scenario
+from designer.film.joint.events import (
+    JointEvent,
+    joint_events,
+    joint_generated,
+    joint_saved,
+    joint_scenario,
+    joint_standard,
+)
 from designer.film.joint.film import JointFilm
 from designer.film.joint.protection import for_export
 from designer.film.playable import Playable
@@ -89,9 +102,11 @@ def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -
 
 def _event(arguments: Namespace, project: Project) -> JointEvent:
     """Read the options for the first variant that has what they name."""
+    begins_at_min = USUAL_START_MIN if arguments.clock is None else arguments.clock
     if all(generated_name(arguments, project, design) for design in project.designs):
-        begins_at_min = USUAL_START_MIN if arguments.clock is None else arguments.clock
         return joint_generated(ScenarioName(arguments.scenario), begins_at_min)
+    if all(standard_name(arguments, project, design) for design in project.designs):
+        return joint_standard(project.designs, arguments.scenario, begins_at_min)
     listed = next((event for event in joint_events(project.designs) if arguments.fail == [event.key]), None)
     if listed and not has_scenario_options(Namespace(**vars(arguments) | {"fail": []})):
         return listed
