@@ -28,6 +28,7 @@ from designer.engine.sequence.manual_start import configured_off_in, manual_star
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.timed_form import as_sequence
 from designer.engine.simulation import rules_for
+from designer.engine.status.after_repair import resumable_pairs
 from designer.film.failed_parts import FailedParts
 from designer.infrastructure.storage.access import reachable_arrays, replication_up
 from designer.infrastructure.storage.failover_table import CopyAge
@@ -35,7 +36,6 @@ from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.pair import handled_together
 from designer.infrastructure.topology.reach import reach_in
 from designer.infrastructure.two_clusters.clusters import clusters_of
-from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import KINDS_WITH_DESTINATION, LONGEST_MS, MOST_ACTIONS, Action, ActionKind, Scenario
 from designer.resilience.cluster.admission import in_start_order
@@ -43,7 +43,6 @@ from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, p
 from designer.resilience.cluster.second_site import nodes_near_data
 from designer.resilience.failover.durations import AWAY_MS, NODE_OFF_MS
 
-_RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})
 _DISRUPTIONS = frozenset({ActionKind.FAIL, ActionKind.SHUTDOWN})
 _DRAINS = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE})
 _DECISIONS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER})
@@ -466,12 +465,7 @@ class _Administrator:
 
     def _resynchronize(self) -> _Proposal:
         """Resume the stopped pairs whose arrays are connected, unless the design has them so and nothing has failed."""
-        down = down_of(self._state)
-        stopped = (
-            pair.id
-            for pair in self._state.pairs
-            if pair.state in _RESUMABLE and replication_up(self._design, down, self._design.lun(pair.id))
-        )
+        stopped = resumable_pairs(self._design, self._state)
         pairs = self._untried(Loss(LossKind.PAIR, lun_id) for lun_id in self._one_per_consistency_group(stopped))
         return _Proposal(msg("Resynchronize the replicas"), repair_actions(pairs) if self._disruptions else ())
 

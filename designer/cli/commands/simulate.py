@@ -65,9 +65,7 @@ def run(arguments: Namespace, console: Console) -> int:
     else:
         _print_steps(timeline, console)
         if captions:
-            rows = [(_time(beat.time_us), sentences(with_full_stop(beat.title), beat.detail)) for beat in captions]
-            console.table((msg("time"), msg("caption")), rows, right=(0,))
-            console.line("")
+            _print_captions(captions, console)
         if scenario.sequence or len(timeline.actions) > 1:
             _print_actions(design, timeline, console)
         if outlooks:
@@ -90,6 +88,17 @@ def _print_steps(timeline: Timeline, console: Console) -> None:
         duration = _time(step.duration_us) if step.duration_us else ""
         rows.append((str(step.n), _time(step.time_us), duration, PHASE[step.phase], step.text))
     console.table(heads, rows, right=(0, 1, 2))
+    console.line("")
+
+
+def _print_captions(captions: Iterable[Beat], console: Console) -> None:
+    """Print each caption's two lines one below the other, as the film shows them."""
+    rows: list[tuple[Message | str, Message]] = []
+    for beat in captions:
+        rows.append((_time(beat.time_us), beat.title))
+        if beat.detail is not None:
+            rows.append(("", beat.detail))
+    console.table((msg("time"), msg("caption")), rows, right=(0,))
     console.line("")
 
 

@@ -75,7 +75,7 @@ def explain_shutdown_request(element: str, *, is_live: bool) -> Narration:
 def explain_node_off(node: str) -> Narration:
     return Narration(
         msg("{node} is switched off", node=node),
-        msg("A node that shuts down tells the others, so they wait for no heartbeats and count no failure."),
+        msg("A node that shuts down tells the others, so they do not treat it as a failure."),
         msg("After a crash, the cluster would first have to detect the loss."),
         f"{_MANUAL}; S42",
         StepKind.SWITCHED_OFF,
@@ -95,7 +95,7 @@ def explain_failed_shutdown(node: str) -> Narration:
 def explain_array_off(array: str) -> Narration:
     return Narration(
         msg("{array} is switched off", array=array),
-        msg("An array goes after the nodes of its site. A VM that has no other copy to use loses its disk."),
+        msg("An array is switched off after the nodes of its site. A VM without another copy cannot reach its disks."),
         msg("The array would stay on."),
         f"{_MANUAL}; assumed",
         StepKind.SWITCHED_OFF,
@@ -105,7 +105,7 @@ def explain_array_off(array: str) -> Narration:
 def explain_site_off(site: str) -> Narration:
     return Narration(
         msg("{site} is switched off", site=site),
-        msg("Its network goes last, with any witness or mediator, because the earlier steps may need them."),
+        msg("The network, and any witness or mediator, are switched off last, because the shutdown may need them."),
         msg("Switched off all at once, the site could cost the cluster its quorum."),
         f"{_MANUAL}; assumed",
         StepKind.SWITCHED_OFF,
@@ -190,7 +190,7 @@ def explain_start_request(vm: str, node: str) -> Narration:
 def explain_vote(node: str, weight: int, quorum: QuorumState) -> Narration:
     return Narration(
         msg("{node} gets a vote", node=node) if weight else msg("The vote of {node} is removed", node=node),
-        msg("Current votes: {total}. Needed: {need}.", total=quorum.total, need=quorum.need),
+        msg("Votes in the cluster: {total}. Needed for quorum: {need}.", total=quorum.total, need=quorum.need),
         msg("Dynamic quorum never gives a removed vote back."),
         "docs/model/quorum.md; S42",
         StepKind.VOTE_CHANGED,
@@ -219,7 +219,7 @@ def explain_preference(array: str, count: int) -> Narration:
             count,
             array=array,
         ),
-        msg("It continues if the arrays lose contact. The change is assumed to interrupt nothing."),
+        msg("The preferred array continues if the arrays lose contact. The change is assumed to interrupt nothing."),
         msg("Without the preferred array, the other one would need the mediator to continue."),
         "docs/storage/active-active.md; assumed",
         StepKind.PREFERENCE_CHANGED,

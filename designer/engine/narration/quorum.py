@@ -12,7 +12,7 @@ from designer.resilience.evaluation.vote_texts import tie_break_text
 
 def explain_forced_quorum_refusal(node: str, reason: Message) -> Narration:
     return Narration(
-        msg("Quorum is not forced on {node}", node=node),
+        msg("The cluster is not forced to start on {node}", node=node),
         msg("Refused: {reason}.", reason=reason),
         msg("Two partitions would run on diverging copies (split brain)."),
         "docs/model/quorum.md; S42",
@@ -22,8 +22,11 @@ def explain_forced_quorum_refusal(node: str, reason: Message) -> Narration:
 
 def explain_forced_quorum(node: str) -> Narration:
     return Narration(
-        msg("An administrator forces quorum on {node}", node=node),
-        msg("The administrator must make sure that no other nodes run the VMs, and start those with prevent quorum."),
+        msg("An administrator forces the cluster to start on {node}", node=node),
+        msg(
+            "Forcing quorum is safe only if no other node runs the VMs. The other nodes must be started with prevent "
+            "quorum."
+        ),
         msg("The cluster would not start without a majority of votes."),
         "docs/model/quorum.md; S42, S60",
         StepKind.QUORUM_FORCED,
@@ -32,8 +35,8 @@ def explain_forced_quorum(node: str) -> Narration:
 
 def explain_prevent_quorum(node: str) -> Narration:
     return Narration(
-        msg("{node} is started with prevent quorum", node=node),
-        msg("It joins a running cluster or waits for one, even if the waiting nodes have a majority of votes."),
+        msg("{node} starts, but may not form a cluster of its own", node=node),
+        msg("With prevent quorum, a node joins a running cluster or waits for one, even if it has a majority."),
         msg("If quorum was forced in another partition, nodes with a majority would form a second cluster."),
         "docs/model/quorum.md; S42, S45",
         StepKind.QUORUM_PREVENTED,

@@ -163,9 +163,13 @@ def explain_backlog(passed_us: int, gb: float) -> Narration:
 def explain_log_limit(passed_us: int, gb: float, filling: Message | None) -> Narration:
     return Narration(
         msg(
-            "After {time}, the logs are at their limit of {size}", time=duration_text(passed_us), size=backlog_text(gb)
+            "After {time}, the unsent changes reach their limit of {size}",
+            time=duration_text(passed_us),
+            size=backlog_text(gb),
         ),
-        sentences(msg("Beyond half the size of its disks, a VM stops logging and must be resynchronized."), filling),
+        sentences(
+            msg("A VM whose replication log reaches half the size of its disks must be resynchronized."), filling
+        ),
         msg("The logs would fill the VMs' volumes."),
         _RESYNC,
         StepKind.REPLICA_LOG_FULL,
@@ -232,8 +236,12 @@ def explain_reversed_already() -> Narration:
 
 def explain_reverse_request(count: int, site: str) -> Narration:
     return Narration(
-        msg_n("Replication of {n} VM is reversed", "Replication of {n} VMs is reversed", count),
-        msg("The old copies at {site} are marked as replicas, and will be overwritten.", site=site),
+        msg_n(
+            "An administrator reverses the direction in which {n} VM is copied",
+            "An administrator reverses the direction in which {n} VMs are copied",
+            count,
+        ),
+        msg("With reverse replication, the old copies at {site} become replicas, and will be overwritten.", site=site),
         msg("The VM would run without a replica."),
         _FAILOVER,
         StepKind.REPLICA_REVERSE_REQUESTED,
@@ -243,12 +251,12 @@ def explain_reverse_request(count: int, site: str) -> Narration:
 def explain_initial_copy(count: int, gb: float, time_us: int) -> Narration:
     size, time = backlog_text(gb), duration_text(time_us)
     what = msg_n(
-        "The initial replication of {n} VM sends {size}",
-        "The initial replication of {n} VMs sends {size}",
+        "A full copy of {n} VM begins, with {size} to send",
+        "A full copy of {n} VMs begins, with {size} to send",
         count,
         size=size,
     )
-    why = msg("The whole disks are assumed to be sent. At the present rate, this takes at least {time}.", time=time)
+    why = msg("This initial replication is assumed to send the whole disks, which takes at least {time}.", time=time)
     otherwise = msg("The VMs would stay unprotected.")
     return Narration(what, why, otherwise, f"{_FAILOVER}; assumed", StepKind.REPLICA_COPY_STARTED)
 
@@ -305,8 +313,12 @@ def explain_resync_due(count: int) -> Narration:
 
 def explain_failover_needed(count: int) -> Narration:
     return Narration(
-        msg_n("{n} replica waits for an administrator", "{n} replicas wait for an administrator", count),
-        msg("Nothing fails over between the sites automatically."),
+        msg_n(
+            "{n} VM waits for an administrator to start its copy",
+            "{n} VMs wait for an administrator to start their copies",
+            count,
+        ),
+        msg("The failover to a replica at the other site is never automatic."),
         msg("After a link failure, the same VM could run at both sites."),
         _OVERVIEW,
         StepKind.FAILOVER_NEEDED,
@@ -315,8 +327,8 @@ def explain_failover_needed(count: int) -> Narration:
 
 def explain_failover(count: int, site: str, lost_us: int | None) -> Narration:
     what = msg_n(
-        "An administrator fails over {n} VM to {site}",
-        "An administrator fails over {n} VMs to {site}",
+        "An administrator switches {n} VM over to {site}",
+        "An administrator switches {n} VMs over to {site}",
         count,
         site=site,
     )
@@ -341,7 +353,12 @@ def explain_misfit(misfit: Misfit, count: int, site: str, direction: Direction) 
         why = msg("A host needs a logical processor for each vCPU of a VM, and must accept its configuration version.")
         return Narration(what, why, msg("Hyper-V would refuse the start."), "S420, S421", StepKind.VM_STAYS_OFF)
     return Narration(
-        msg_n("{n} replica finds no memory at {site}", "{n} replicas find no memory at {site}", count, site=site),
+        msg_n(
+            "{n} VM cannot start at {site} for lack of memory",
+            "{n} VMs cannot start at {site} for lack of memory",
+            count,
+            site=site,
+        ),
         msg("VMs start in order of priority until the memory is used up."),
         msg("The nodes would be overcommitted."),
         "assumed",
@@ -368,12 +385,12 @@ def explain_old_copies(count: int, direction: Direction) -> Narration:
 
 def explain_planned_failover(count: int, site: str, pace: Message) -> Narration:
     what = msg_n(
-        "A planned failover of {n} VM to {site} begins",
-        "A planned failover of {n} VMs to {site} begins",
+        "A planned move of {n} VM to {site} begins",
+        "A planned move of {n} VMs to {site} begins",
         count,
         site=site,
     )
-    why = sentences(pace, msg("Each is down from its shutdown until clients reach it again."))
+    why = sentences(pace, msg("In a planned failover, each is down from its shutdown until users reach it again."))
     otherwise = msg("The VMs would stay where they are.")
     return Narration(what, why, otherwise, _FAILOVER, StepKind.PLANNED_FAILOVER_STARTED)
 

@@ -22,6 +22,7 @@ from designer.engine.narration.actions import action_title
 from designer.engine.narration.lines import lines_of
 from designer.engine.narration.names import Names, nodes_text, vms_text
 from designer.engine.narration.replica import lost_text, replica_warnings
+from designer.engine.status.after_repair import after_repair_texts
 from designer.engine.status.facts import FactKind, FactReader, ReplicaGap, StateFact
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
@@ -59,6 +60,7 @@ def ending_of(design: Design, timeline: Timeline, *, with_causes: bool = True) -
         *_unfinished(design, timeline),
         *_off_as_planned(design, timeline),
         *status.faults,
+        *after_repair_texts(design, timeline, status),
         *_quarantines_left(design, timeline),
         detour_text(design, timeline.start, timeline.end),
         _race_text(design, timeline),

@@ -1,8 +1,11 @@
-"""Recorded reasons that an ending and a caption both give: why a VM stays off, and which way traffic takes."""
+"""Reasons that an ending and a caption both give: why a VM is off or a node has no vote, and where traffic goes."""
 
-from designer.base.texts import Message, msg
+from collections.abc import Collection
+
+from designer.base.texts import Message, msg, msg_n
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, Waiting
+from designer.engine.narration.names import nodes_text
 from designer.infrastructure.topology.links import links_in
 from designer.model.design import Design
 from designer.resilience.cluster.host_fit import Misfit
@@ -22,6 +25,15 @@ WHY_WAITING: dict[Waiting, Message] = {
     Waiting.START: msg("The settings require a manual start."),
     Waiting.PAUSED: msg("The nodes that could take over are paused or shutting down."),
 }
+
+
+def removed_vote_text(design: Design, node_ids: Collection[str]) -> Message:
+    return msg_n(
+        "{nodes} has no vote until an administrator gives it back.",
+        "{nodes} have no votes until an administrator gives them back.",
+        len(node_ids),
+        nodes=nodes_text(design, node_ids),
+    )
 
 
 def detour_text(design: Design, before: ClusterState, after: ClusterState) -> Message | None:

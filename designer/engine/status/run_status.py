@@ -22,6 +22,7 @@ from designer.engine.kernel.state import (
 from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
 from designer.engine.narration.replica import backlog_text
 from designer.engine.status.facts import FactKind, FactReader, LostChanges, ReplicaGap, StateFact, replica_backlog_mb
+from designer.engine.status.reasons import removed_vote_text
 from designer.infrastructure.storage.access import is_witness_host_down
 from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
@@ -220,14 +221,20 @@ class _StateFacts:
         design = self._design
         off = self.subjects(FactKind.SWITCHED_OFF)
         if paused := [node_id for node_id in self.subjects(FactKind.NODE_PAUSED) if node_id not in off]:
-            yield msg_n("{nodes} is paused.", "{nodes} are paused.", len(paused), nodes=nodes_text(design, paused))
-        if changed := self.subjects(FactKind.VOTE):
-            names = nodes_text(design, changed)
             yield msg_n(
-                "The vote of {nodes} is not as designed.",
-                "The votes of {nodes} are not as designed.",
-                len(changed),
-                nodes=names,
+                "{nodes} stays paused for maintenance until an administrator resumes it.",
+                "{nodes} stay paused for maintenance until an administrator resumes them.",
+                len(paused),
+                nodes=nodes_text(design, paused),
+            )
+        if removed := [fact.subject for fact in self.of(FactKind.VOTE) if not fact.detail]:
+            yield removed_vote_text(design, removed)
+        if added := [fact.subject for fact in self.of(FactKind.VOTE) if fact.detail]:
+            yield msg_n(
+                "{nodes} has a vote that the design does not give it.",
+                "{nodes} have votes that the design does not give them.",
+                len(added),
+                nodes=nodes_text(design, added),
             )
         for site_id in self.subjects(FactKind.TEMPORARY_WITNESS):
             yield msg("A temporary share at {site} is the witness.", site=design.name_of(site_id))

@@ -5,7 +5,8 @@
    steps get one too, because the state does not keep what they record, such as a refusal or a count of the votes.
 3. Like remarks are gathered into a *passage*, which plays up to the last of them (``passages.py``).
 4. A passage's title says what has happened by then, with counts, names and times from its episodes (``wording.py``).
-   It never predicts. The second line is a recorded reason, or a general rule that is said once in a film.
+   It is in everyday words, and never predicts. The second line gives the Windows or vendor term, in a recorded reason
+   or in a general rule that is said once in a film.
 
 The close-up of one migration narrates its stages too (``migration_stages.py``).
 """

@@ -7,16 +7,19 @@ with the move, at its end. Whatever had a remark at its beginning has one at its
 from collections.abc import Iterator, Sequence
 
 from designer.base.units import US_PER_MIN, US_PER_MS
+from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import REPLICA, Phase, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration.lines import ScenarioLine
+from designer.engine.status.after_repair import awaiting_resume
 from designer.engine.status.facts import FactKind, LostChanges, MoveInProgress
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.guest_remarks import guest_remarks
 from designer.film.captions.topics import Remark, Topic
 from designer.film.captions.vote_counts import heartbeat_remark, is_count_noteworthy
+from designer.infrastructure.storage.access import replication_up
 from designer.model.array import PairState
 from designer.model.scenario import ActionKind
 
@@ -105,6 +108,7 @@ def remarks_on(episodes: Episodes, lines: Sequence[ScenarioLine], stages: Sequen
             remarks += _at_end(episodes, episode, episode.end)
     remarks += guest_remarks(episodes)
     remarks += _under_way(episodes)
+    remarks += _on_stopped_replication(episodes)
     if stages:
         remarks = [remark for remark in remarks if not _is_covered_by_stage(remark, stages)]
     remarks += _on_gaps(episodes, lines)
@@ -284,6 +288,15 @@ def _under_way(episodes: Episodes) -> Iterator[Remark]:
             yield Remark(Topic.MOVING, last, episode.subject, episode)
         elif episode.fact.kind is FactKind.COPY and episode.subject != REPLICA:
             yield Remark(Topic.COPYING, last, episode.subject, episode)
+
+
+def _on_stopped_replication(episodes: Episodes) -> Iterator[Remark]:
+    """Say that replication stays stopped, although these steps have connected its two sides again."""
+    design, last = episodes.design, episodes.indices[-1]
+    before = episodes.state(episodes.indices.start - 1)
+    for lun_id in awaiting_resume(design, episodes.state(last)):
+        if not replication_up(design, down_of(before), design.lun(lun_id)):
+            yield Remark(Topic.RESUME_AWAITED, last, lun_id)
 
 
 def _on_gaps(episodes: Episodes, lines: Sequence[ScenarioLine]) -> Iterator[Remark]:

@@ -66,6 +66,7 @@ class Topic(Enum):
     AWAITING_CLIENTS = auto()
     RUNNING_AGAIN = auto()
     CONTINUING = auto()
+    RESUME_AWAITED = auto()
     RESYNC_REQUESTED = auto()
     COPIES_CURRENT = auto()
     POOL_REPAIRED = auto()
@@ -109,42 +110,58 @@ AT_ONCE = frozenset(
 """Harm is narrated at its instant. The other topics are gathered until an action begins or a part goes down."""
 
 RULES: dict[Topic, Message] = {
-    Topic.NODE_PAUSED: msg("A paused node keeps its vote, but accepts no roles."),
-    Topic.HEARTBEATS_MISSED: msg("A node counts as lost only after several missed heartbeats in a row."),
+    Topic.NODE_PAUSED: msg("Windows calls such a node paused. It keeps its vote, but accepts no VMs or other roles."),
+    Topic.NODE_RESUMED: msg("A resumed node accepts VMs again, and takes back the drained ones that can move."),
+    Topic.HEARTBEATS_MISSED: msg(
+        "Nodes exchange heartbeats. A node counts as lost only when several in a row are missing."
+    ),
+    Topic.HEARTBEATS_BACK: msg("A node stays in the cluster if its heartbeats return before the threshold is reached."),
     Topic.NODES_AWAITED: msg("A lost node gets time to return, so that a short interruption restarts nothing."),
     Topic.QUARANTINED: msg("A node that drops out repeatedly is kept out for a while."),
-    Topic.POOL_OFFLINE: msg("A pool needs a majority of its drives, and a running cluster."),
-    Topic.POOL_BEHIND: msg("A mirror works on with its other copies, as long as the pool has enough of them."),
-    Topic.REPLICATION_STOPS: msg("While replication is stopped, any new write exists on one side only."),
-    Topic.REPLICAS_OUTDATED: msg("A failover loses whatever has not reached the replica."),
-    Topic.IO_HELD: msg("Arrays that lose contact must agree which of them continues."),
-    Topic.PATH_FAILOVER: msg("Multipath I/O retries on a path that is left."),
-    Topic.SERVED_ALONE: msg("Mirrored arrays that are apart must never both take writes."),
-    Topic.WRITABLE: msg("Only one copy of a replicated volume takes writes."),
-    Topic.SPLIT: msg("Copies that are written separately cannot be merged."),
-    Topic.DATA_LOST: msg("What has not reached a copy is gone once that copy takes over."),
-    Topic.VOLUME_SWITCH: msg("A replicated volume goes offline briefly to change its direction."),
-    Topic.VOLUME_OWNER: msg("The owner of a shared volume only coordinates it."),
-    Topic.REDIRECTED: msg("A node without its own path to a shared volume uses that of another node."),
-    Topic.COPIES_CURRENT: msg("A second copy protects only once it has caught up."),
-    Topic.COPYING: msg("A second copy protects only once it has caught up."),
-    Topic.POOL_REPAIRED: msg("A pool repairs itself in the background."),
+    Topic.POOL_OFFLINE: msg(
+        "A storage pool goes offline without a majority of its drives, or without a running cluster."
+    ),
+    Topic.POOL_BEHIND: msg("The storage pool is degraded. It keeps working as long as enough other copies are left."),
+    Topic.REPLICATION_STOPS: msg("While replication is stopped, new data exists at one site only."),
+    Topic.REPLICAS_OUTDATED: msg("A failover would lose all changes that have not reached the replica."),
+    Topic.IO_HELD: msg("Arrays that lose contact hold all I/O until it is decided which of them continues."),
+    Topic.SERVED_ALONE: msg("If both arrays took writes without contact, their copies would differ (split brain)."),
+    Topic.PROMOTED: msg(
+        "A promotion makes this copy writable. The administrator accepts the loss of any data that it lacks."
+    ),
+    Topic.WRITABLE: msg("This is a storage failover: the copy there becomes the writable one."),
+    Topic.SPLIT: msg("The pair is split. Copies that are written separately cannot be merged later."),
+    Topic.DATA_LOST: msg("Changes that were not replicated are gone once the other copy takes over."),
+    Topic.VOLUME_SWITCH: msg("A replicated volume goes offline briefly when it changes sides."),
+    Topic.VOLUME_OWNER: msg("The owner node of a Cluster Shared Volume only coordinates the access to it."),
+    Topic.DIRECT: msg("Access to the Cluster Shared Volume is no longer redirected through another node."),
+    Topic.RESYNC_REQUESTED: msg("Replication is resumed, and a resynchronization brings the other copy up to date."),
+    Topic.COPIES_CURRENT: msg("A copy protects the data only once its resynchronization is complete."),
+    Topic.COPYING: msg("A copy protects the data only once its resynchronization is complete."),
+    Topic.POOL_REPAIRED: msg("Storage Spaces Direct repairs its pool in the background."),
 }
 RULES_FOR_VMS: dict[Topic, Message] = {
-    Topic.DOWN_WITH_NODE: msg("A VM's memory is lost with its node."),
-    Topic.TURNED_OFF: msg("A node outside the majority must stop its VMs, so that none runs twice."),
+    Topic.DOWN_WITH_NODE: msg("For a VM, the loss of its node is like a power cut: what was in memory is gone."),
+    Topic.TURNED_OFF: msg("A node without quorum must stop its VMs, so that none runs twice (split brain)."),
     Topic.SHUT_DOWN_FOR_FAILOVER: msg(
         "Memory is not replicated, so a VM cannot move to the other cluster while it runs."
     ),
-    Topic.SAVED: msg("Where memory is short, VMs of higher priority come first."),
-    Topic.FROZEN: msg("A guest waits for its disk, and continues if that returns in time."),
-    Topic.PAUSED_IN_ISOLATION: msg("A node outside the majority may not write to shared volumes."),
-    Topic.CUT_OFF: msg("A VM without a network runs on, but serves nobody."),
-    Topic.LIVE_MIGRATED: msg("A VM keeps running while its memory is copied, and pauses only for the handover."),
+    Topic.SAVED: msg("When memory is short, the cluster saves the state of VMs with a lower priority."),
+    Topic.FROZEN: msg("A VM that cannot reach its disks waits for them, and continues if they return in time."),
+    Topic.PAUSED_IN_ISOLATION: msg(
+        "A node without quorum is isolated, and may not write to the Cluster Shared Volumes."
+    ),
+    Topic.CUT_OFF: msg("A VM keeps running when its node loses the client network."),
+    Topic.LIVE_MIGRATED: msg("In a live migration, a VM keeps running while its memory is copied."),
     Topic.MOVED: msg("A VM that is not live migrated is unavailable while it moves."),
-    Topic.REPLICATION_REVERSED: msg("Each VM sends its last changes first, so no data is lost."),
-    Topic.RESTARTED: msg("The guest operating system starts from its disk; what was in memory is gone."),
-    Topic.REPLICAS_STARTED: msg("A replica is a separate copy, which is off until a failover."),
+    Topic.REPLICATION_REVERSED: msg(
+        "Replication is reversed. Each VM sends its last changes first, so no data is lost."
+    ),
+    Topic.RESTARTED: msg("This is a restart, not a live migration: the operating system boots from its disk."),
+    Topic.REPLICAS_STARTED: msg("The replica is a separate copy of the VM, which stays off until a failover."),
+    Topic.RESTORED: msg("Hyper-V reads the saved state back into memory, so this is no restart."),
+    Topic.RUNNING_AGAIN: msg("Add the time that the applications need to start."),
+    Topic.CONTINUING: msg("A VM that has kept its memory goes on from where it stopped."),
 }
 """The rules that do not hold for other roles."""
 

@@ -9,6 +9,7 @@ from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, Q
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration.names import Names, nodes_text
+from designer.engine.status.reasons import removed_vote_text
 from designer.film.captions.caption import Caption, range_text
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.topics import Remark, Topic
@@ -19,13 +20,11 @@ from designer.model.witness import WitnessKind
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.vote_texts import tie_break_text
 
-_MAJORITY = msg("Only a group with more than half of the votes may run roles.")
-_WITNESS = msg("The witness gives its vote to one group only, so two halves cannot both win.")
-_STOPPED = msg(
-    "A cluster without a majority stays stopped until enough votes return, or an administrator forces quorum."
-)
+_MAJORITY = msg("Only the side with more than half of the votes may keep running.")
+_WITNESS = msg("The witness is a tie-breaker, and votes for one side only.")
+_STOPPED = msg("Enough votes must return, or an administrator must force quorum.")
 _STANDBY = msg("This concerns the standby cluster.")
-_RECOUNT = msg("Dynamic quorum adjusts the votes after each change, to survive the next one.")
+_RECOUNT = msg("Dynamic quorum adjusts the votes after each change, to prepare for the next failure.")
 
 
 def heartbeat_remark(episodes: Episodes, unheard: Episode, end: int) -> Topic | None:
@@ -61,8 +60,8 @@ def heartbeats_missed(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
     listening = _listeners(episodes, longest, remarks[-1].step)
     since_us = {node_id: time_us for node_id, time_us in _unheard_since_us(step).items() if node_id not in listening}
     title = msg_n(
-        "{nodes} misses the heartbeats of {lost} for {time}",
-        "{nodes} miss the heartbeats of {lost} for {time}",
+        "{nodes} hears nothing from {lost} for {time}",
+        "{nodes} hear nothing from {lost} for {time}",
         len(listening),
         nodes=nodes_text(episodes.design, listening),
         lost=nodes_text(episodes.design, since_us),
@@ -109,10 +108,22 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
     if joined := _joined(episodes.state(index - 1), new):
         nodes = nodes_text(design, joined)
         title = msg_n("{nodes} joins the cluster", "{nodes} join the cluster", len(joined), nodes=nodes)
-        return Caption(title, rule=_RECOUNT if is_recounted else None)
+        return Caption(title, _without_vote_text(design, step.state, new, joined), _RECOUNT if is_recounted else None)
     if not lost and is_recounted:
         voters = _voters(design, dict(new.votes), cluster.node_ids, has_witness=bool(new.witness_votes))
-        return Caption(msg("The cluster now counts the votes of {voters}", voters=voters), rule=_RECOUNT)
+        reason = msg("It now counts the votes of {voters}.", voters=voters)
+        return Caption(msg("The cluster changes who has a vote"), reason, _RECOUNT)
+    return None
+
+
+def _without_vote_text(design: Design, state: ClusterState, quorum: QuorumState, joined: list[str]) -> Message | None:
+    """Say why nodes that have joined have no vote, although the design gives them one."""
+    votes = dict(quorum.votes)
+    voteless = [node_id for node_id in joined if design.node(node_id).votes and not votes[node_id]]
+    if removed := [node_id for node_id in voteless if state.node(node_id).weight == 0]:
+        return removed_vote_text(design, removed)
+    if voteless:
+        return msg("To avoid a tie, {nodes} has no vote for now.", nodes=nodes_text(design, voteless))
     return None
 
 
@@ -131,35 +142,37 @@ def _quorum_kept_caption(cluster: Design, count: Quorum, active_members: tuple[s
     side = next(standing for standing in count.standings if standing.nodes == active_members)
     assert count.votes is not None
     voters = _voters(cluster, dict(count.votes.nodes), side.nodes, has_witness=side.reaches_witness)
-    title = msg_n(
-        "Votes are counted: {voters} has {held} of {total}",
-        "Votes are counted: {voters} have {held} of {total}",
+    votes = msg_n(
+        "Quorum is kept: {voters} has {held} of {total} votes.",
+        "Quorum is kept: {voters} have {held} of {total} votes.",
         side.gathered,
         voters=voters,
         held=side.gathered,
         total=count.total,
     )
     race = msg("The other side could have won the witness too.") if count.is_race else None
-    return Caption(title, race or tie_break_text(cluster, count), _WITNESS if count.needed_witness else _MAJORITY)
+    return Caption(
+        msg("The cluster still has a majority, so it carries on"),
+        sentences(votes, race or tie_break_text(cluster, count)),
+        _WITNESS if count.needed_witness else _MAJORITY,
+    )
 
 
 def _no_quorum_caption(cluster: Design, count: Quorum, *, has_run: bool, has_quarantine: bool) -> Caption:
     if count.strongest is None and has_quarantine:
         return Caption(msg("The cluster stops: every node that still runs is quarantined"))
     if count.strongest is None:
-        return Caption(msg("The cluster stops: no node is left"))
+        return Caption(msg("The cluster stops: no server is left"))
     held, total = count.strongest.gathered, count.total
-    if not held and has_run:
-        title = msg("Quorum is lost: no running node has a vote")
-    elif not held:
-        title = msg("The cluster stays stopped: no running node has a vote")
-    elif has_run:
-        title = msg("Quorum is lost: no group of nodes has more than {held} of {total} votes", held=held, total=total)
+    if has_run:
+        title = msg("The cluster stops, because it has lost its majority")
     else:
-        title = msg(
-            "The cluster stays stopped: no group of nodes has more than {held} of {total} votes", held=held, total=total
-        )
-    return Caption(title, _outdated_text(cluster, count) or tie_break_text(cluster, count), _STOPPED)
+        title = msg("The cluster stays stopped, because it has no majority")
+    if held:
+        votes = msg("There is no quorum: no side has more than {held} of {total} votes.", held=held, total=total)
+    else:
+        votes = msg("There is no quorum: no running node has a vote.")
+    return Caption(title, sentences(votes, _outdated_text(cluster, count) or tie_break_text(cluster, count)), _STOPPED)
 
 
 def _outdated_text(cluster: Design, count: Quorum) -> Message | None:

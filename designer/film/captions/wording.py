@@ -47,51 +47,61 @@ _OF_VMS = {
     Topic.DOWN: msg_n("{who} goes down on {nodes}", "{who} go down on {nodes}", 0),
     Topic.SHUT_DOWN: msg_n("{who} shuts down on {nodes}", "{who} shut down on {nodes}", 0),
     Topic.SHUT_DOWN_FOR_FAILOVER: msg_n("{who} shuts down on {nodes}", "{who} shut down on {nodes}", 0),
-    Topic.SAVED: msg_n("{who} is saved to free memory on {nodes}", "{who} are saved to free memory on {nodes}", 0),
+    Topic.SAVED: msg_n(
+        "{who} is put to sleep to free memory on {nodes}", "{who} are put to sleep to free memory on {nodes}", 0
+    ),
     Topic.FROZEN: msg_n("{who} stops responding on {nodes}", "{who} stop responding on {nodes}", 0),
     Topic.PAUSED_IN_ISOLATION: msg_n("{who} is paused on {nodes}", "{who} are paused on {nodes}", 0),
-    Topic.CUT_OFF: msg_n(
-        "{who} is cut off from its clients on {nodes}", "{who} are cut off from their clients on {nodes}", 0
-    ),
+    Topic.CUT_OFF: msg_n("Users can no longer reach {who} on {nodes}", "Users can no longer reach {who} on {nodes}", 0),
     Topic.RESTARTED: msg_n("{who} starts on {nodes}", "{who} start on {nodes}", 0),
     Topic.STARTED: msg_n("{who} starts on {nodes}", "{who} start on {nodes}", 0),
     Topic.REPLICAS_STARTED: msg_n(
-        "{who} starts from its replica on {nodes}", "{who} start from their replicas on {nodes}", 0
+        "{who} starts from its copy on {nodes}", "{who} start from their copies on {nodes}", 0
     ),
-    Topic.RESTORED: msg_n("{who} is restored on {nodes}", "{who} are restored on {nodes}", 0),
+    Topic.RESTORED: msg_n("{who} wakes up on {nodes}", "{who} wake up on {nodes}", 0),
 }
 """Titles for VMs whose status changes. ``{nodes}`` are their hosts."""
 _STAGES_OF_FAILOVER = frozenset({Topic.SHUT_DOWN_FOR_FAILOVER, Topic.REPLICAS_STARTED, Topic.AWAITING_CLIENTS})
 """VMs pass these one after another, so the first may have left a stage before the last reaches it."""
 _OF_NODES = {
-    Topic.NODE_PAUSED: msg_n("{nodes} is paused", "{nodes} are paused", 0),
-    Topic.NODE_RESUMED: msg_n("{nodes} is resumed", "{nodes} are resumed", 0),
-    Topic.HEARTBEATS_BACK: msg_n("{nodes} is heard again in time", "{nodes} are heard again in time", 0),
+    Topic.NODE_PAUSED: msg_n("{nodes} enters maintenance mode", "{nodes} enter maintenance mode", 0),
+    Topic.NODE_RESUMED: msg_n("{nodes} leaves maintenance mode", "{nodes} leave maintenance mode", 0),
+    Topic.HEARTBEATS_BACK: msg_n("{nodes} answers again in time", "{nodes} answer again in time", 0),
     Topic.POOL_BEHIND: msg_n(
-        "Copies on {nodes} are missing from the pool", "Copies on {nodes} are missing from the pool", 0
+        "The storage is missing copies of its data on {nodes}",
+        "The storage is missing copies of its data on {nodes}",
+        0,
     ),
 }
 _OF_SUBJECTS = {
     Topic.SHUTDOWN_CUT_SHORT: msg_n("The shutdown of {who} is cut short", "The shutdown of {who} is cut short", 0),
-    Topic.POOL_OFFLINE: msg_n("{who} goes offline", "{who} go offline", 0),
-    Topic.POOL_ONLINE: msg_n("{who} comes online again", "{who} come online again", 0),
-    Topic.REPLICATION_STOPS: msg_n("Replication stops for {who}", "Replication stops for {who}", 0),
-    Topic.SPLIT: msg_n("The two copies of {who} are split", "The two copies of {who} are split", 0),
-    Topic.VOLUME_OWNER: msg_n("{who} gets another owner node", "{who} get another owner node", 0),
-    Topic.REPLICAS_OUTDATED: msg_n(
-        "{who} is left without a current replica", "{who} are left without a current replica", 0
+    Topic.POOL_OFFLINE: msg_n("{who} stops serving data", "{who} stop serving data", 0),
+    Topic.POOL_ONLINE: msg_n("{who} serves data again", "{who} serve data again", 0),
+    Topic.REPLICATION_STOPS: msg_n(
+        "{who} is no longer copied between the sites", "{who} are no longer copied between the sites", 0
     ),
-    Topic.REPLICATION_REVERSED: msg_n("Replication is reversed for {who}", "Replication is reversed for {who}", 0),
+    Topic.SPLIT: msg_n("The two copies of {who} can now drift apart", "The two copies of {who} can now drift apart", 0),
+    Topic.VOLUME_OWNER: msg_n("Another server now manages {who}", "Another server now manages {who}", 0),
+    Topic.REPLICAS_OUTDATED: msg_n(
+        "{who} no longer has an up-to-date copy at the other site",
+        "{who} no longer have up-to-date copies at the other site",
+        0,
+    ),
+    Topic.REPLICATION_REVERSED: msg_n(
+        "{who} is now copied in the opposite direction", "{who} are now copied in the opposite direction", 0
+    ),
     Topic.RESYNC_REQUESTED: msg_n(
-        "An administrator resumes replication for {who}", "An administrator resumes replication for {who}", 0
+        "An administrator restarts the copying of {who}", "An administrator restarts the copying of {who}", 0
     ),
     Topic.DIRECT: msg_n("{who} has direct disk access again", "{who} have direct disk access again", 0),
 }
 _OF_NEW_SIDES = {
-    Topic.WRITABLE: msg_n("{who} becomes writable on {array}", "{who} become writable on {array}", 0),
-    Topic.SERVED_ALONE: msg_n("{who} is left to {array} alone", "{who} are left to {array} alone", 0),
+    Topic.WRITABLE: msg_n("{array} takes over {who}", "{array} takes over {who}", 0),
+    Topic.SERVED_ALONE: msg_n(
+        "Only {array} now serves the data of {who}", "Only {array} now serves the data of {who}", 0
+    ),
     Topic.PROMOTED: msg_n(
-        "An administrator makes {who} writable on {array}", "An administrator makes {who} writable on {array}", 0
+        "An administrator switches {who} over to {array}", "An administrator switches {who} over to {array}", 0
     ),
     Topic.VOLUME_SWITCH: msg_n("{who} switches to {array}", "{who} switch to {array}", 0),
 }
@@ -108,13 +118,13 @@ _OF_OUTAGES = {
 }
 _OF_ARRIVALS = {
     Topic.LIVE_MIGRATED: msg_n(
-        "{who} migrates live to {nodes} in {time}", "{who} migrate live to {nodes} in {time}", 0
+        "{who} moves to {nodes} in {time}, without a restart", "{who} move to {nodes} in {time}, without a restart", 0
     ),
     Topic.MOVED: msg_n("{who} moves to {nodes} in {time}", "{who} move to {nodes} in {time}", 0),
 }
 _PART_RULES = {
-    LossKind.WITNESS: msg("A witness runs no roles. Its vote matters when nodes are lost or split."),
-    LossKind.MEDIATOR: msg("A mediator matters only when the arrays lose contact."),
+    LossKind.WITNESS: msg("The witness is the cluster's tie-breaker. It runs no VMs, but votes when nodes are lost."),
+    LossKind.MEDIATOR: msg("The mediator is the arrays' tie-breaker. It matters only when they lose contact."),
 }
 
 
@@ -238,13 +248,15 @@ def _moving(episodes: Episodes, remarks: _Remarks) -> Caption:
 
 
 def _copying(_episodes: Episodes, _remarks: _Remarks) -> Caption:
-    return Caption(msg("The copies are being resynchronized"))
+    return Caption(msg("The outdated copies of the data are catching up"))
 
 
 def _recorded(episodes: Episodes, remarks: _Remarks) -> Caption:
     step = episodes.step(remarks[0].step)
-    is_loss_stated_anyway = step.kind is StepKind.FAILOVER_STARTED
-    return Caption(step.text, None if is_loss_stated_anyway else step.why)
+    if step.kind is StepKind.FAILOVER_STARTED:
+        # The step's reason is the loss of data, which has a remark of its own.
+        return Caption(step.text, msg("This is an unplanned failover."))
+    return Caption(step.text, step.why)
 
 
 def _failure(episodes: Episodes, remarks: _Remarks) -> Caption:
@@ -303,7 +315,11 @@ def _switched_off(episodes: Episodes, remarks: _Remarks) -> Caption:
 def _nodes_awaited(episodes: Episodes, remarks: _Remarks) -> Caption:
     time = range_text([episodes.length_us(episode) for episode in _episodes(remarks)])
     return Caption(
-        msg("The cluster waits {time} for {nodes}", time=time, nodes=nodes_text(episodes.design, _subjects(remarks)))
+        msg(
+            "The cluster waits {time} for {nodes} to return",
+            time=time,
+            nodes=nodes_text(episodes.design, _subjects(remarks)),
+        )
     )
 
 
@@ -316,12 +332,13 @@ def _quarantined(episodes: Episodes, remarks: _Remarks) -> Caption:
 
 def _io_held(episodes: Episodes, remarks: _Remarks) -> Caption:
     time = range_text([episodes.length_us(episode) for episode in _episodes(remarks)])
-    return Caption(msg("I/O to {who} pauses for {time}", who=_who(episodes, remarks), time=time))
+    return Caption(msg("Access to {who} stalls for {time}", who=_who(episodes, remarks), time=time))
 
 
 def _path_failover(episodes: Episodes, remarks: _Remarks) -> Caption:
     time = duration_text(max(episodes.step(remark.step).duration_us for remark in remarks))
-    return Caption(msg("Disk I/O waits an assumed {time} for another path", time=time))
+    title = msg("Disk access stalls for about {time}, until another path takes over", time=time)
+    return Caption(title, msg("Multipath I/O (MPIO) retries on a path that is left. The time is an assumption."))
 
 
 def _data_lost(episodes: Episodes, remarks: _Remarks) -> Caption:
@@ -331,10 +348,27 @@ def _data_lost(episodes: Episodes, remarks: _Remarks) -> Caption:
 
 
 def _redirected(episodes: Episodes, remarks: _Remarks) -> Caption:
-    carriers = nodes_text(episodes.design, {str(episode.fact.detail) for episode in _episodes(remarks)})
-    return Caption(
-        msg("The disk I/O of {who} is redirected through {nodes}", who=_who(episodes, remarks), nodes=carriers)
+    design, who = episodes.design, _who(episodes, remarks)
+    carriers = nodes_text(design, {str(episode.fact.detail) for episode in _episodes(remarks)})
+    reason = msg("Access to the Cluster Shared Volume is redirected through {nodes}, which is slower.", nodes=carriers)
+
+    vm_sites: set[str] = set()
+    disk_sites: set[str] = set()
+    for episode in _episodes(remarks):
+        state = episodes.state(episode.first)
+        vm_sites.add(design.node(state.vm(episode.subject).node).site)
+        for lun_id in design.vm(episode.subject).luns:
+            disk_sites.update(map(design.site_of, state.pair(lun_id).arrays_writable))
+    # A pool that spans racks has no site.
+    is_across_sites = len(vm_sites) == len(disk_sites) == 1 and vm_sites != disk_sites and "" not in disk_sites
+    if not is_across_sites:
+        title = msg_n("{who} reaches its disks only by a detour", "{who} reach their disks only by a detour", 0)
+        return Caption(_filled(title, remarks, who=who), reason)
+    title = msg_n(
+        "{who} runs at {site}, but its disks are at {other}", "{who} run at {site}, but their disks are at {other}", 0
     )
+    site, other = design.name_of(vm_sites.pop()), design.name_of(disk_sites.pop())
+    return Caption(_filled(title, remarks, who=who, site=site, other=other), reason)
 
 
 def _blocked(episodes: Episodes, remarks: _Remarks) -> Caption:
@@ -349,10 +383,12 @@ def _off_as_planned(_episodes: Episodes, remarks: _Remarks) -> Caption:
 def _awaiting_clients(episodes: Episodes, remarks: _Remarks) -> Caption:
     clusters = clusters_of(episodes.design)
     time = duration_text(network_change_us(clusters))
-    rule = msg("DNS and caches are assumed to take {time}.", time=time)
+    rule = msg("The IP addresses change. Updating DNS and its caches is assumed to take {time}.", time=time)
     if clusters.moves_subnet:
-        rule = msg("The gateway and the routes are assumed to take {time}.", time=time)
-    title = msg_n("{who} has booted, and waits for its clients", "{who} have booted, and wait for their clients", 0)
+        rule = msg("The subnet moves too. Changing the gateway and the routes is assumed to take {time}.", time=time)
+    title = msg_n(
+        "{who} has started, but users cannot reach it yet", "{who} have started, but users cannot reach them yet", 0
+    )
     remarks, who = _in_status(episodes, remarks)
     return Caption(_filled(title, remarks, who=who), rule)
 
@@ -375,18 +411,30 @@ def _copy_text(episodes: Episodes, remarks: _Remarks) -> Message | None:
     return msg("Copying {size} took {time}.", size=memory_text(size_kib // KIB_PER_MIB), time=time)
 
 
+def _resume_awaited(episodes: Episodes, remarks: _Remarks) -> Caption:
+    title = msg_n("{who} is still not copied between the sites", "{who} are still not copied between the sites", 0)
+    reason = msg("Replication does not resume automatically here, so an administrator must resume it.")
+    return Caption(_filled(title, remarks, who=_who(episodes, remarks)), reason)
+
+
 def _copies_current(episodes: Episodes, remarks: _Remarks) -> Caption:
-    title = msg_n("{who} has a current second copy again", "{who} have current second copies again", 0)
+    title = msg_n("{who} is up to date at both sites again", "{who} are up to date at both sites again", 0)
     return Caption(_filled(title, remarks, who=_who(episodes, remarks)), _copy_text(episodes, remarks))
 
 
 def _pool_repaired(episodes: Episodes, remarks: _Remarks) -> Caption:
-    title = msg("The pool has its copies on {nodes} again", nodes=nodes_text(episodes.design, _subjects(remarks)))
+    title = msg(
+        "The copies of the data on {nodes} are complete again", nodes=nodes_text(episodes.design, _subjects(remarks))
+    )
     return Caption(title, _copy_text(episodes, remarks))
 
 
 def _replicas_current(episodes: Episodes, remarks: _Remarks) -> Caption:
-    template = msg_n("{who} has a current replica again", "{who} have current replicas again", 0)
+    template = msg_n(
+        "{who} has an up-to-date copy at the other site again",
+        "{who} have up-to-date copies at the other site again",
+        0,
+    )
     title = _filled(template, remarks, who=_who(episodes, remarks))
     gaps = [episodes.ended_at(FactKind.REPLICA_GAP, gap.subject, episodes.end_us(gap)) for gap in _episodes(remarks)]
     copies = [gap for gap in gaps if gap is not None and gap.fact.detail is ReplicaGap.COPYING]
@@ -442,6 +490,7 @@ _WORDINGS: dict[Topic, _Wording] = {
     Topic.BLOCKED: _blocked,
     Topic.OFF_AS_PLANNED: _off_as_planned,
     Topic.AWAITING_CLIENTS: _awaiting_clients,
+    Topic.RESUME_AWAITED: _resume_awaited,
     Topic.COPIES_CURRENT: _copies_current,
     Topic.POOL_REPAIRED: _pool_repaired,
     Topic.REPLICAS_CURRENT: _replicas_current,

@@ -98,7 +98,7 @@ PLANTED_FAULTS = {
     ),
     "a caption swaps the arrays": PlantedFault(_SITE_LOSS, wording, "_filled", _on_other_array, "becomes writable"),
     "a drain is timed by its last move": PlantedFault(
-        _DRAIN, wording, "_span_us", _with_last_argument(lambda spans: spans[-1:]), "migrates live"
+        _DRAIN, wording, "_span_us", _with_last_argument(lambda spans: spans[-1:]), "without a restart"
     ),
     "an outage is timed by its boot": PlantedFault(
         _NODE_LOSS, episodes.Episodes, "outage_us", _with_result(lambda _: 60_000_000), "runs again after"
@@ -108,10 +108,10 @@ PLANTED_FAULTS = {
         _REPAIR, wording, "_span_us", _with_result(lambda time_us: time_us + 20_000_000), "Copying {size} took"
     ),
     "the witness is left out of the votes": PlantedFault(
-        _SITE_LOSS, vote_counts, "_voters", _with_result(lambda names: names[:-1]), "Votes are counted"
+        _SITE_LOSS, vote_counts, "_voters", _with_result(lambda names: names[:-1]), "Quorum is kept"
     ),
     "a dead node misses heartbeats": PlantedFault(
-        _SITE_LOSS, vote_counts, "_listeners", _with_result(lambda nodes: [*nodes, "p2"]), "misses the heartbeats"
+        _SITE_LOSS, vote_counts, "_listeners", _with_result(lambda nodes: [*nodes, "p2"]), "hears nothing from"
     ),
     "a lost client adapter goes unnoticed": PlantedFault(
         _LOST_ADAPTER, uplinks, "nodes_without_uplink", _with_result(lambda _: ()), "serves without a network"
@@ -166,7 +166,7 @@ PLANTED_FAULTS = {
         _QUARANTINE, power, "quarantine_obstacle", _with_result(lambda _: None), "Refused"
     ),
     "a caption overlooks the quarantined node": PlantedFault(
-        _QUARANTINE, vote_counts, "quarantine_obstacle", _with_result(lambda _: None), "no node is left"
+        _QUARANTINE, vote_counts, "quarantine_obstacle", _with_result(lambda _: None), "no server is left"
     ),
     "the ending omits the quarantine": PlantedFault(
         _QUARANTINE, run_status, "quarantine_obstacle", _with_result(lambda _: None), "omits a quarantined node"

@@ -75,12 +75,12 @@ def is_switched_off(claim: Claim) -> None:
         expect(pieces & new.keys(), f"{part} was off before")
 
 
-@checks(IN_CAPTIONS, "{nodes} is paused")
+@checks(IN_CAPTIONS, "{nodes} enters maintenance mode")
 def is_paused(claim: Claim) -> None:
     match_events(claim, claim.listed("nodes", "nodes"), beginnings("paused", claim.ledger.spans(readings.paused_nodes)))
 
 
-@checks(IN_CAPTIONS, "{nodes} is resumed")
+@checks(IN_CAPTIONS, "{nodes} leaves maintenance mode")
 def is_resumed(claim: Claim) -> None:
     match_events(claim, claim.listed("nodes", "nodes"), ends("resumed", claim.ledger.spans(readings.paused_nodes)))
 

@@ -74,7 +74,7 @@ def shutdown_is_cut_short(claim: Claim) -> None:
     match_events(claim, claim.listed("who", "vms"), events)
 
 
-@checks(IN_CAPTIONS, "{who} is saved to free memory on {nodes}")
+@checks(IN_CAPTIONS, "{who} is put to sleep to free memory on {nodes}")
 def is_saved(claim: Claim) -> None:
     for event in _match_on_nodes(claim, _entering(claim.ledger, {"saving"})):
         expect(claim.ledger.states[event.index].procedure_of(event.subject).is_preemption, "it is saved for a move")
@@ -92,12 +92,12 @@ def _unreachable(claim: Claim, *, has_booted: bool) -> list[Event]:
     return after_boot if has_booted else events
 
 
-@checks(IN_CAPTIONS, "{who} is cut off from its clients on {nodes}")
+@checks(IN_CAPTIONS, "Users can no longer reach {who} on {nodes}")
 def is_cut_off(claim: Claim) -> None:
     _match_on_nodes(claim, _unreachable(claim, has_booted=False))
 
 
-@checks(IN_CAPTIONS, "{who} has booted, and waits for its clients")
+@checks(IN_CAPTIONS, "{who} has started, but users cannot reach it yet")
 def awaits_clients(claim: Claim) -> None:
     events = _match_on_nodes(claim, _unreachable(claim, has_booted=True))
     latest = max(event.index for event in events)
@@ -105,13 +105,13 @@ def awaits_clients(claim: Claim) -> None:
     expect(claim["n"] <= len(waiting), f"only {waiting} still wait")
 
 
-@checks(IN_CAPTIONS, "DNS and caches are assumed to take {time}.")
+@checks(IN_CAPTIONS, "The IP addresses change. Updating DNS and its caches is assumed to take {time}.")
 def readdressing_time(claim: Claim) -> None:
     expect(claim.ledger.design.replica.changes_addresses, "the VMs keep their addresses")
     claim.expect_time(claim.ledger.design.replica.readdress_ms * 1000)
 
 
-@checks(IN_CAPTIONS, "The gateway and the routes are assumed to take {time}.")
+@checks(IN_CAPTIONS, "The subnet moves too. Changing the gateway and the routes is assumed to take {time}.")
 def subnet_time(claim: Claim) -> None:
     expect(not claim.ledger.design.replica.changes_addresses, "the VMs get new addresses")
     claim.expect_time(claim.ledger.design.replica.move_subnet_ms * 1000)
@@ -127,7 +127,7 @@ def starts(claim: Claim) -> None:
     _match_on_nodes(claim, _starts(claim.ledger, is_boot=True))
 
 
-@checks(IN_CAPTIONS, "{who} starts from its replica on {nodes}")
+@checks(IN_CAPTIONS, "{who} starts from its copy on {nodes}")
 def starts_from_replica(claim: Claim) -> None:
     ledger, design = claim.ledger, claim.ledger.design
     for event in _match_on_nodes(claim, _starts(ledger, is_boot=True)):
@@ -136,7 +136,7 @@ def starts_from_replica(claim: Claim) -> None:
         expect(design.replica and len(sites) > 1, f"{event.subject} starts at the site where it stopped")
 
 
-@checks(IN_CAPTIONS, "{who} is restored on {nodes}")
+@checks(IN_CAPTIONS, "{who} wakes up on {nodes}")
 def is_restored(claim: Claim) -> None:
     _match_on_nodes(claim, _starts(claim.ledger, is_boot=False))
 
@@ -174,9 +174,9 @@ def stays_off_as_planned(claim: Claim) -> None:
     expect(0 < claim["n"] <= len(off), f"of the backup tiers, {sorted(off)} are off")
 
 
-@checks(IN_CAPTIONS, "{who} migrates live to {nodes} in {time}", "{who} moves to {nodes} in {time}")
+@checks(IN_CAPTIONS, "{who} moves to {nodes} in {time}, without a restart", "{who} moves to {nodes} in {time}")
 def arrives(claim: Claim) -> None:
-    ledger, is_live = claim.ledger, "live" in claim.message.text
+    ledger, is_live = claim.ledger, "without a restart" in claim.message.text
     events = []
     for event in ends("arrival", ledger.spans(readings.migrations)):
         kind, source, target, _ = event.span.value
@@ -216,10 +216,23 @@ def is_moving(claim: Claim) -> None:
     expect(claim.listed("nodes", "nodes").is_between(least, targets), f"they go to {sorted(targets)}")
 
 
-@checks(IN_CAPTIONS, "The disk I/O of {who} is redirected through {nodes}")
+@checks(IN_CAPTIONS, "{who} reaches its disks only by a detour", "{who} runs at {site}, but its disks are at {other}")
 def is_redirected(claim: Claim) -> None:
-    events = beginnings("redirected", claim.ledger.spans(readings.redirected))
-    _match_on_nodes(claim, [replace(event, is_minor=event.is_minor or event.span.is_over) for event in events])
+    """The sentence after it names the nodes that carry the I/O."""
+    ledger, design, sentences = claim.ledger, claim.ledger.design, claim.passage.sentences
+    carriers = replace(claim, message=sentences[sentences.index(claim.message) + 1]).listed("nodes", "nodes")
+    events = beginnings("redirected", ledger.spans(readings.redirected))
+    events = [replace(event, is_minor=event.is_minor or event.span.is_over) for event in events]
+    matched = match_events(claim, claim.listed("who", "vms"), events, at_places(carriers))
+    for event in matched if claim.has("site") else ():
+        claim.expect_names("site", "sites", {design.node(ledger.host(event.subject, event.index)).site})
+        pairs = map(ledger.states[event.index].pair, design.vm(event.subject).luns)
+        claim.expect_names("other", "sites", {design.site_of(side) for pair in pairs for side in pair.arrays_writable})
+
+
+@checks(IN_CAPTIONS, "Access to the Cluster Shared Volume is redirected through {nodes}, which is slower.")
+def is_redirected_through(claim: Claim) -> None:
+    claim.expect_names("nodes", "nodes", {event.place for event in claim.memory.topic if event.sort == "redirected"})
 
 
 @checks(IN_CAPTIONS, "{who} has direct disk access again")

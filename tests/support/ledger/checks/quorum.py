@@ -48,7 +48,7 @@ def _names_witness(claim: Claim) -> bool:
     return any(str(item) == "the witness" for item in items_of(claim["voters"]))
 
 
-@checks(IN_CAPTIONS, "{nodes} misses the heartbeats of {lost} for {time}")
+@checks(IN_CAPTIONS, "{nodes} hears nothing from {lost} for {time}")
 def heartbeats_missed(claim: Claim) -> None:
     ledger, now_us = claim.ledger, claim.passage.time_us
     listening, lost = claim.listed("nodes", "nodes").named, claim.listed("lost", "nodes").named
@@ -71,14 +71,22 @@ def heartbeats_missed(claim: Claim) -> None:
     expect(reads_as_range(claim["time"], silences_us), f"it is {seconds(*silences_us)}")
 
 
-@checks(IN_CAPTIONS, "{nodes} is heard again in time")
+@checks(IN_CAPTIONS, "{nodes} answers again in time")
 def heard_again(claim: Claim) -> None:
     events = ends("heard", claim.ledger.spans(readings.unheard_nodes))
     members = readings.members(claim.state)
     match_events(claim, claim.listed("nodes", "nodes"), [event for event in events if event.subject in members])
 
 
-@checks(IN_CAPTIONS, "Votes are counted: {voters} has {held} of {total}")
+@checks(IN_CAPTIONS, "The cluster still has a majority, so it carries on")
+def carries_on(claim: Claim) -> None:
+    old, new, _, has_witness = _regroup(claim)
+    expect(old.active_members and new.active_members, "it did not run before, or does not now")
+    held = len(_voters(old, new.active_members)) + (old.witness_votes if has_witness else 0)
+    expect(2 * held > old.total, f"it has {held} of {old.total} votes")
+
+
+@checks(IN_CAPTIONS, "Quorum is kept: {voters} has {held} of {total} votes.")
 def votes_are_counted(claim: Claim) -> None:
     old, new, _, has_witness = _regroup(claim)
     voters, with_witness = _voters(old, new.active_members), _names_witness(claim)
@@ -91,16 +99,24 @@ def votes_are_counted(claim: Claim) -> None:
 
 @checks(
     IN_CAPTIONS,
-    "Quorum is lost: no group of nodes has more than {held} of {total} votes",
-    "The cluster stays stopped: no group of nodes has more than {held} of {total} votes",
-    "Quorum is lost: no running node has a vote",
-    "The cluster stays stopped: no running node has a vote",
+    "The cluster stops, because it has lost its majority",
+    "The cluster stays stopped, because it has no majority",
 )
-def no_majority(claim: Claim) -> None:
-    old, new, index, has_witness = _regroup(claim)
+def is_stopped(claim: Claim) -> None:
+    old, new, index, _ = _regroup(claim)
     expect(not new.active_members, f"the cluster runs on {new.active_members}")
     had_run = not readings.members(claim.ledger.states[index - 1]).keys().isdisjoint(old.active_members)
-    expect(had_run == ("is lost" in claim.message.text), "it ran until then" if had_run else "it was stopped before")
+    expect(had_run == ("has lost" in claim.message.text), "it ran until then" if had_run else "it was stopped before")
+
+
+@checks(
+    IN_CAPTIONS,
+    "There is no quorum: no side has more than {held} of {total} votes.",
+    "There is no quorum: no running node has a vote.",
+)
+def no_majority(claim: Claim) -> None:
+    old, new, _, has_witness = _regroup(claim)
+    expect(not new.active_members, f"the cluster runs on {new.active_members}")
     most = max(len(_voters(old, nodes)) for nodes in new.partitions)
     if not claim.has("held"):
         expect(not most, f"a group has {most} votes")
@@ -117,7 +133,7 @@ def only_quarantined_nodes_run(claim: Claim) -> None:
     expect(running and running <= readings.quarantined_nodes(claim.state).keys(), f"{sorted(running)} run")
 
 
-@checks(IN_CAPTIONS, "The cluster stops: no node is left")
+@checks(IN_CAPTIONS, "The cluster stops: no server is left")
 def no_node_is_left(claim: Claim) -> None:
     old, _, _, _ = _regroup(claim)
     running = {node_id for node_id, _ in old.votes} - readings.nodes_that_are("down", claim.state)
@@ -142,9 +158,28 @@ def joins(claim: Claim) -> None:
     claim.expect_names("nodes", "nodes", readings.members(states[index]).keys() - readings.members(states[index - 1]))
 
 
-@checks(IN_CAPTIONS, "The cluster now counts the votes of {voters}")
+@checks(IN_CAPTIONS, "To avoid a tie, {nodes} has no vote for now.")
+def has_no_vote_for_now(claim: Claim) -> None:
+    _, new, index, _ = _regroup(claim)
+    node_id = claim.id_of("nodes", "nodes")
+    expect(node_id in new.active_members and not dict(new.votes)[node_id], "it is no member without a vote")
+    expect(claim.ledger.states[index].node(node_id).weight != 0, "an administrator has removed its vote")
+    expect(new.total % 2, f"{new.total} votes can tie")
+
+
+def _last_kept_quorum(claim: Claim) -> Regroup:
+    return _regroup(replace(claim, passage=replace(claim.passage, last=claim.steps("quorum-retained")[-1])))
+
+
+@checks(IN_CAPTIONS, "The cluster changes who has a vote")
+def votes_are_changed(claim: Claim) -> None:
+    old, new, _, _ = _last_kept_quorum(claim)
+    expect((old.votes, old.witness_votes) != (new.votes, new.witness_votes), "the votes stay as they were")
+
+
+@checks(IN_CAPTIONS, "It now counts the votes of {voters}.")
 def votes_are_adjusted(claim: Claim) -> None:
-    _, new, _, _ = _regroup(replace(claim, passage=replace(claim.passage, last=claim.steps("quorum-retained")[-1])))
+    _, new, _, _ = _last_kept_quorum(claim)
     voters = {node_id for node_id, vote in new.votes if vote}
     expect(claim.listed("voters", "nodes").is_exactly(voters), f"it counts those of {sorted(voters)}")
     expect(_names_witness(claim) == bool(new.witness_votes), f"the witness has {new.witness_votes} votes")
@@ -183,7 +218,7 @@ def last_node_needs_witness(claim: Claim) -> None:
     expect(any(quorum.total == 3 and quorum.witness_votes for quorum in stopped), "no stopped cluster has such votes")
 
 
-@checks(IN_CAPTIONS, "The cluster waits {time} for {nodes}")
+@checks(IN_CAPTIONS, "The cluster waits {time} for {nodes} to return")
 def waits_for_nodes(claim: Claim) -> None:
     events = ends("awaited", claim.ledger.spans(readings.awaited_nodes))
     match_events(claim, claim.listed("nodes", "nodes"), events, lasting(claim))

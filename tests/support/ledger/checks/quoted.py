@@ -133,7 +133,7 @@ def shutdown_has_failed(claim: Claim) -> None:
     expect(readings.broken_parts(before).get(f"node:{node_id}") == "failed", "it has not failed")
 
 
-@checks(IN_CAPTIONS, "An administrator forces quorum on {node}")
+@checks(IN_CAPTIONS, "An administrator forces the cluster to start on {node}")
 def quorum_is_forced(claim: Claim) -> None:
     state = claim.ledger.states[_step(claim, "quorum-forced")]
     expect(claim.id_of("node", "nodes") in {quorum.forced_by for quorum in state.quorums}, "it is not forced there")
@@ -145,7 +145,7 @@ def vote_is_changed(claim: Claim) -> None:
     expect(claim.steps("vote-changed") and weight == ("gets" in claim.message.text), f"its weight is {weight}")
 
 
-@checks(IN_CAPTIONS, "Current votes: {total}. Needed: {need}.")
+@checks(IN_CAPTIONS, "Votes in the cluster: {total}. Needed for quorum: {need}.")
 def current_votes(claim: Claim) -> None:
     node_id = claim.ledger.subjects[_step(claim, "vote-changed")]
     total = next(quorum.total for quorum in claim.state.quorums if node_id in dict(quorum.votes))
@@ -194,7 +194,7 @@ def repair_is_blocked(claim: Claim) -> None:
     expect(claim.state.node(node_id).lost_drive and node_id not in readings.copies(claim.state), "it has no such drive")
 
 
-@checks(IN_CAPTIONS, "{n} replica waits for an administrator")
+@checks(IN_CAPTIONS, "{n} VM waits for an administrator to start its copy")
 def replicas_wait(claim: Claim) -> None:
     """They are those of one site's VMs that are down and have a replica. VMs of the backup tiers need not count."""
     ledger, index = claim.ledger, _step(claim, "failover-needed")
@@ -212,7 +212,7 @@ def replicas_wait(claim: Claim) -> None:
     expect(claim["n"] in counts - {0}, f"{sorted(down - on_their_way)} wait")
 
 
-@checks(IN_CAPTIONS, "An administrator fails over {n} VM to {site}")
+@checks(IN_CAPTIONS, "An administrator switches {n} VM over to {site}")
 def fails_over(claim: Claim) -> None:
     ledger, index = claim.ledger, _step(claim, "failover-started")
     losses = ledger.states[index].replica_losses[len(ledger.states[index - 1].replica_losses) :]
@@ -223,7 +223,7 @@ def fails_over(claim: Claim) -> None:
     expect(claim.id_of("site", "sites") not in left, "they were there before")
 
 
-@checks(IN_CAPTIONS, "A planned failover of {n} VM to {site} begins")
+@checks(IN_CAPTIONS, "A planned move of {n} VM to {site} begins")
 def planned_failover_begins(claim: Claim) -> None:
     ledger, index = claim.ledger, _step(claim, "planned-failover-started")
     replicas = (ledger.states[place].replica for place in ledger.rest_of_instant(index))
@@ -252,7 +252,7 @@ def stay_at_their_site(claim: Claim) -> None:
     claim.check_reason(claim["reason"], "", index - 1, index)
 
 
-@checks(_ANYWHERE, "{n} replica finds no memory at {site}")
+@checks(_ANYWHERE, "{n} VM cannot start at {site} for lack of memory")
 def replicas_find_no_memory(claim: Claim) -> None:
     ledger, site_id = claim.ledger, claim.id_of("site", "sites")
     elsewhere = {
@@ -269,8 +269,8 @@ def old_copies(claim: Claim) -> None:
 
 @checks(
     IN_CAPTIONS,
-    "Replication of {n} VM is reversed",
-    "The old copies at {site} are marked as replicas, and will be overwritten.",
+    "An administrator reverses the direction in which {n} VM is copied",
+    "With reverse replication, the old copies at {site} become replicas, and will be overwritten.",
 )
 def replication_is_reversed(claim: Claim) -> None:
     ledger, index = claim.ledger, _step(claim, "replica-reverse-requested")
@@ -287,7 +287,7 @@ def is_reversed_already(claim: Claim) -> None:
     expect(not claim.state.replica.unreversed, f"{claim.state.replica.unreversed} have no replica")
 
 
-@checks(IN_CAPTIONS, "The initial replication of {n} VM sends {size}")
+@checks(IN_CAPTIONS, "A full copy of {n} VM begins, with {size} to send")
 def initial_replication(claim: Claim) -> None:
     copying = readings.in_initial_copy(claim.state)
     whole_mb = sum(claim.ledger.design.vm(vm_id).disk_gib for vm_id in copying) * 2**30 / 10**6
@@ -295,7 +295,7 @@ def initial_replication(claim: Claim) -> None:
     expect(0 < amount_of(claim["size"]) <= whole_mb * 1.05, f"their disks have {whole_mb:.0f} MB")
 
 
-@checks(IN_CAPTIONS, "The whole disks are assumed to be sent. At the present rate, this takes at least {time}.")
+@checks(IN_CAPTIONS, "This initial replication is assumed to send the whole disks, which takes at least {time}.")
 def initial_replication_takes(claim: Claim) -> None:
     ledger = claim.ledger
     copies = [span for span in ledger.spans(readings.in_initial_copy) if span.holds_in(claim.last)]
@@ -308,7 +308,7 @@ def initial_replication_takes(claim: Claim) -> None:
     expect(len(done) < len(copies) or amount_of(claim["time"]) <= left_us * 1.05, f"it takes {left_us / 10**6:g} s")
 
 
-@checks(IN_CAPTIONS, "After {time}, the logs are at their limit of {size}")
+@checks(IN_CAPTIONS, "After {time}, the unsent changes reach their limit of {size}")
 def logs_are_full(claim: Claim) -> None:
     behind = [span for span in claim.ledger.spans(readings.without_replica) if span.holds_in(claim.last)]
     longest_us = max((claim.passage.time_us - span.start_us for span in behind), default=0)

@@ -198,18 +198,31 @@ def quorum_is_forced(claim: Claim) -> None:
     claim.expect_names("nodes", "nodes", {quorum.forced_by for quorum in running if quorum.forced_by})
 
 
-@checks(AT_THE_END, "{nodes} is paused.")
+@checks(AT_THE_END, "{nodes} stays paused for maintenance until an administrator resumes it.")
 def paused(claim: Claim) -> None:
     nodes = readings.paused_nodes(claim.state).keys()
     running = nodes - readings.nodes_that_are("down", claim.state)
     expect(nodes and claim.listed("nodes", "nodes").is_between(running, nodes), f"they are {sorted(nodes)}")
 
 
-@checks(AT_THE_END, "The vote of {nodes} is not as designed.")
-def votes_changed(claim: Claim) -> None:
+def _changed_votes(claim: Claim, weight: int) -> set[str]:
     designed = {node.id: node.votes for node in claim.ledger.design.nodes}
-    changed = {node.id for node in claim.state.nodes if node.weight not in {None, designed[node.id]}}
-    claim.expect_names("nodes", "nodes", changed)
+    return {node.id for node in claim.state.nodes if node.weight == weight != designed[node.id]}
+
+
+@checks((*AT_THE_END, Place.CAPTION), "{nodes} has no vote until an administrator gives it back.")
+def votes_removed(claim: Claim) -> None:
+    """A caption says it of the nodes that have just joined."""
+    removed = _changed_votes(claim, 0)
+    if claim.passage.place is Place.CAPTION:
+        joins = (span for span in claim.ledger.spans(readings.members) if span.first > claim.passage.first)
+        removed &= {span.subject for span in joins if span.first <= claim.last}
+    claim.expect_names("nodes", "nodes", removed)
+
+
+@checks(AT_THE_END, "{nodes} has a vote that the design does not give it.")
+def votes_added(claim: Claim) -> None:
+    claim.expect_names("nodes", "nodes", _changed_votes(claim, 1))
 
 
 @checks(AT_THE_END, "A temporary share at {site} is the witness.")

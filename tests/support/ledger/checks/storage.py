@@ -9,18 +9,18 @@ from tests.support.ledger.ledger import Ledger, Reading, Span
 from tests.support.ledger.phrases import amount_of, expect
 
 _BEGINNINGS: dict[str, tuple[Reading, str, str]] = {
-    "Replication stops for {who}": (readings.unreplicated, "who", "luns"),
-    "The two copies of {who} are split": (readings.split_volumes, "who", "luns"),
-    "{who} goes offline": (readings.offline_pools, "who", "pools"),
-    "Copies on {nodes} are missing from the pool": (readings.nodes_without_pool_copies, "nodes", "nodes"),
-    "{who} is left without a current replica": (readings.without_replica, "who", "vms"),
+    "{who} is no longer copied between the sites": (readings.unreplicated, "who", "luns"),
+    "The two copies of {who} can now drift apart": (readings.split_volumes, "who", "luns"),
+    "{who} stops serving data": (readings.offline_pools, "who", "pools"),
+    "The storage is missing copies of its data on {nodes}": (readings.nodes_without_pool_copies, "nodes", "nodes"),
+    "{who} no longer has an up-to-date copy at the other site": (readings.without_replica, "who", "vms"),
 }
 """Each title with the reading that begins to hold, the argument that lists its subjects, and their collection."""
 _ENDS: dict[str, tuple[Reading, str, str]] = {
-    "{who} has a current second copy again": (readings.unreplicated, "who", "luns"),
-    "{who} comes online again": (readings.offline_pools, "who", "pools"),
-    "The pool has its copies on {nodes} again": (readings.nodes_without_pool_copies, "nodes", "nodes"),
-    "{who} has a current replica again": (readings.without_replica, "who", "vms"),
+    "{who} is up to date at both sites again": (readings.unreplicated, "who", "luns"),
+    "{who} serves data again": (readings.offline_pools, "who", "pools"),
+    "The copies of the data on {nodes} are complete again": (readings.nodes_without_pool_copies, "nodes", "nodes"),
+    "{who} has an up-to-date copy at the other site again": (readings.without_replica, "who", "vms"),
 }
 
 
@@ -78,16 +78,16 @@ def initial_replication_took(claim: Claim) -> None:
     _expect_time_of_copies(claim, readings.in_initial_copy)
 
 
-@checks(IN_CAPTIONS, "The copies are being resynchronized")
+@checks(IN_CAPTIONS, "The outdated copies of the data are catching up")
 def is_copying(claim: Claim) -> None:
     expect(readings.copies(claim.state), "nothing is being copied")
 
 
 @checks(
     IN_CAPTIONS,
-    "{who} becomes writable on {array}",
+    "{array} takes over {who}",
     "{who} switches to {array}",
-    "An administrator makes {who} writable on {array}",
+    "An administrator switches {who} over to {array}",
 )
 def becomes_writable(claim: Claim) -> None:
     ledger = claim.ledger
@@ -121,7 +121,7 @@ def paused_for_switch(claim: Claim) -> None:
     claim.expect_time(max(lengths_us))
 
 
-@checks(IN_CAPTIONS, "{who} is left to {array} alone")
+@checks(IN_CAPTIONS, "Only {array} now serves the data of {who}")
 def served_alone(claim: Claim) -> None:
     events = beginnings("alone", claim.ledger.spans(readings.only_sides))
     events = [event for event in events if event.subject in claim.ledger.active_active]
@@ -136,7 +136,7 @@ def _of_steps(claim: Claim, kind: str) -> list[Event]:
     return [Event(kind, ledger.subjects[index], index) for index in ledger.steps_of_kind(kind)]
 
 
-@checks(IN_CAPTIONS, "{who} gets another owner node")
+@checks(IN_CAPTIONS, "Another server now manages {who}")
 def gets_owner(claim: Claim) -> None:
     ledger = claim.ledger
     switches = {(span.subject, span.start_us) for span in ledger.spans(readings.writable_sides) if span.first}
@@ -145,25 +145,25 @@ def gets_owner(claim: Claim) -> None:
     match_events(claim, claim.listed("who", "luns"), events)
 
 
-@checks(IN_CAPTIONS, "An administrator resumes replication for {who}")
+@checks(IN_CAPTIONS, "An administrator restarts the copying of {who}")
 def is_resumed(claim: Claim) -> None:
     match_events(claim, claim.listed("who", "luns"), _of_steps(claim, "manual-resume"))
 
 
-@checks(IN_CAPTIONS, "Replication is reversed for {who}")
+@checks(IN_CAPTIONS, "{who} is now copied in the opposite direction")
 def is_reversed(claim: Claim) -> None:
     for event in match_events(claim, claim.listed("who", "vms"), _of_steps(claim, "replication-reversed")):
         expect(event.subject not in claim.ledger.states[event.index].replica.unreversed, "it has no replica")
 
 
-@checks(IN_CAPTIONS, "I/O to {who} pauses for {time}")
+@checks(IN_CAPTIONS, "Access to {who} stalls for {time}")
 def io_is_held(claim: Claim) -> None:
     match_events(
         claim, claim.listed("who", "luns"), ends("held", claim.ledger.spans(readings.held_volumes)), lasting(claim)
     )
 
 
-@checks(IN_CAPTIONS, "Disk I/O waits an assumed {time} for another path")
+@checks(IN_CAPTIONS, "Disk access stalls for about {time}, until another path takes over")
 def path_failover(claim: Claim) -> None:
     pauses = [pause for pause in claim.ledger.io_pauses if pause.value == "path"]
     claim.expect_time(*(pause.length_us for pause in pauses if claim.passage.first < pause.first <= claim.last))
