@@ -86,7 +86,7 @@ def test_2_a_patched_node_stays_paused_until_it_is_resumed(play):
     assert of_actions(run, "moved") == [ON_P1, [], [], [], ON_P1, ON_P2]
     assert of_actions(run, "outage_s") == [WITHIN_S, 0, 0, 0, WITHIN_S, WITHIN_S]
     assert (run["outcome"], set(nodes(run))) == ("completed", {"p1"})
-    assert run["headline"].endswith("P2 is paused.")
+    assert run["headline"].endswith("P2 stays paused for maintenance until an administrator resumes it.")
 
 
 def test_3_a_weekend_at_the_other_site_restarts_no_vm(play):

@@ -51,7 +51,8 @@ _OTHER_QUANTITIES = (
     r"(every|Interval:) T|^T (·|Hyper-V)|sync · T|Latency \(RTT\): .*|mirrored write over .* takes .*",
     r"moving all VMs of a site within T",
     # How a failure's time adds up
-    r"waits T( instead of T)? for|heartbeats of .* for T|includes T of waiting|I/O .*pauses for T|disks pause, for T",
+    r"waits T( instead of T)? for|hears? nothing from .* for T|includes T of waiting|I/O .*pauses for T",
+    r"disks pause, for T|[Aa]ccess to .* stalls for T",
     r"includes? T for (that|replacement hardware)|new hardware within T|^T later|elapsed T( downtime T)?",
     r"(runs? again|without a restart) after T( to T)?|T, plus T for each wave",
     # A service that protects itself

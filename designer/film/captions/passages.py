@@ -29,6 +29,8 @@ from designer.model.array import LunPair
 _JOINED_IF_ADJACENT = frozenset({Topic.SWITCHED_OFF, Topic.SWITCHED_ON, Topic.LATER})
 """A site goes off and on part by part, and timers divide a wait."""
 _WAITS = frozenset({Topic.IO_HELD, Topic.HEARTBEATS_MISSED, Topic.NODES_AWAITED})
+_ABOUT_NO_STEP = frozenset({Topic.LATER, Topic.RESUME_AWAITED})
+_WITHOUT_REASON = frozenset({StepKind.QUORUM_RETAINED, StepKind.FAULT, StepKind.REPAIR})
 _Gathered = list[Remark]
 
 
@@ -85,10 +87,11 @@ def _recorded_reason(episodes: Episodes, remark: Remark) -> Message | None:
     """Return the engine's reason for the remark's step, if that step is what the remark is about.
 
     The reason for a kept quorum is about all members, with the votes from before the count, so it fits no caption.
+    That for a failure or a repair is only that the scenario asks for it.
     """
     episode, step = remark.episode, episodes.step(remark.step)
-    is_turn = remark.topic is not Topic.LATER if episode is None else remark.step in {episode.first, episode.end}
-    return step.why if is_turn and step.kind is not StepKind.QUORUM_RETAINED else None
+    is_turn = remark.topic not in _ABOUT_NO_STEP if episode is None else remark.step in {episode.first, episode.end}
+    return step.why if is_turn and step.kind not in _WITHOUT_REASON else None
 
 
 def _as_stage(episodes: Episodes, passage: Passage, label: Message, since_us: int) -> Passage:

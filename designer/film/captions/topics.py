@@ -129,7 +129,7 @@ RULES: dict[Topic, Message] = {
     Topic.PROMOTED: msg(
         "A promotion makes this copy writable. The administrator accepts the loss of any data that it lacks."
     ),
-    Topic.WRITABLE: msg("This is a storage failover: the copy there becomes the writable one."),
+    Topic.WRITABLE: msg("In a storage failover, the other copy of a volume becomes the writable one."),
     Topic.SPLIT: msg("The pair is split. Copies that are written separately cannot be merged later."),
     Topic.DATA_LOST: msg("Changes that were not replicated are gone once the other copy takes over."),
     Topic.VOLUME_SWITCH: msg("A replicated volume goes offline briefly when it changes sides."),
@@ -158,9 +158,10 @@ RULES_FOR_VMS: dict[Topic, Message] = {
         "Replication is reversed. Each VM sends its last changes first, so no data is lost."
     ),
     Topic.RESTARTED: msg("This is a restart, not a live migration: the operating system boots from its disk."),
+    Topic.STARTED: msg("The operating system boots from its disk."),
     Topic.REPLICAS_STARTED: msg("The replica is a separate copy of the VM, which stays off until a failover."),
     Topic.RESTORED: msg("Hyper-V reads the saved state back into memory, so this is no restart."),
-    Topic.RUNNING_AGAIN: msg("Add the time that the applications need to start."),
+    Topic.RUNNING_AGAIN: msg("This does not include the time that the applications need to start."),
     Topic.CONTINUING: msg("A VM that has kept its memory goes on from where it stopped."),
 }
 """The rules that do not hold for other roles."""

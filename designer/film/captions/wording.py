@@ -7,7 +7,7 @@ from functools import partial
 from designer.base.texts import Message, msg, msg_n, with_full_stop, without_full_stop
 from designer.base.units import KIB_PER_MIB, US_PER_H, US_PER_MIN, US_PER_S, duration_text, memory_text
 from designer.engine.kernel.queries import quarantine_obstacle
-from designer.engine.kernel.state import NodeCondition, PartHealth, Waiting
+from designer.engine.kernel.state import NodeCondition, PartHealth, VmCondition, Waiting
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.lines import ScenarioLine, had_nothing_to_move
 from designer.engine.narration.names import (
@@ -175,7 +175,17 @@ def _in_status(episodes: Episodes, remarks: _Remarks) -> tuple[_Remarks, Message
 def _of_vms(template: Message, episodes: Episodes, remarks: _Remarks) -> Caption:
     remarks, who = _in_status(episodes, remarks)
     hosts = {episodes.state(episode.first).vm(episode.subject).node for episode in _episodes(remarks)}
-    return Caption(_filled(template, remarks, who=who, nodes=nodes_text(episodes.design, hosts)))
+    title = _filled(template, remarks, who=who, nodes=nodes_text(episodes.design, hosts))
+    if remarks[0].topic is Topic.DOWN and all(_has_waited_for_disks(episodes, down) for down in _episodes(remarks)):
+        return Caption(title, rule=msg("A VM that waits too long for its disks fails, and must be restarted."))
+    return Caption(title)
+
+
+def _has_waited_for_disks(episodes: Episodes, down: Episode) -> bool:
+    vm = episodes.state(down.first - 1).vm(down.subject)
+    is_waiting = vm.condition in {VmCondition.STALLED, VmCondition.PAUSED_CRITICAL}
+    has_crashed = episodes.step(down.first).kind is StepKind.GUEST_CRASHED
+    return is_waiting and not has_crashed and episodes.design.vm(vm.id).is_vm
 
 
 def _of_nodes(template: Message, episodes: Episodes, remarks: _Remarks) -> Caption:

@@ -96,7 +96,7 @@ PLANTED_FAULTS = {
     "a caption names a wrong node": PlantedFault(
         _NODE_LOSS, wording, "nodes_text", _with_last_argument(lambda _: {"s2"}), "starts on"
     ),
-    "a caption swaps the arrays": PlantedFault(_SITE_LOSS, wording, "_filled", _on_other_array, "becomes writable"),
+    "a caption swaps the arrays": PlantedFault(_SITE_LOSS, wording, "_filled", _on_other_array, "takes over"),
     "a drain is timed by its last move": PlantedFault(
         _DRAIN, wording, "_span_us", _with_last_argument(lambda spans: spans[-1:]), "without a restart"
     ),

@@ -262,7 +262,7 @@ def test_the_json_has_the_status_after_each_action_and_at_the_end(file):
     drained, lost = (action["status"] for action in result["actions"])
 
     assert (drained["vms_running"], drained["vms_down"], drained["has_quorum"]) == (6, 0, True)
-    assert drained["not_as_designed"] == ["P2 is paused."]
+    assert drained["not_as_designed"] == ["P2 stays paused for maintenance until an administrator resumes it."]
     assert lost == result["status"]
     assert (lost["vms_down"], lost["has_quorum"], lost["unprotected_volumes"], lost["data_lost"]) == (
         6,
@@ -281,4 +281,6 @@ def test_the_captions_are_listed_in_order_and_printed(file):
     assert captions[1] == {"time_s": 0, "title": "Failure: node P2", "detail": None}
     assert times_s == sorted(times_s)
     assert f"{captions[-1]['title']}. {captions[-1]['detail']}" == result["headline"]
-    assert "3 VMs go down with P2." in printed(simulate(file, "fail node:p2", options=("--captions",)))
+    table = simulate(file, "fail node:p2", options=("--captions",)).stdout.decode().splitlines()
+    row = next(number for number, line in enumerate(table) if line.endswith("3 VMs go down with P2"))
+    assert table[row + 1].strip() == captions[2]["detail"]

@@ -152,8 +152,8 @@ def test_like_steps_of_many_vms_are_one_beat() -> None:
     assert narrated[1:-1] == [
         "Failure: node P1",
         "3 VMs go down with P1",
-        "P2 and S1 miss the heartbeats of P1 for 5 s",
-        "Votes are counted: P2 and S1 have 2 of 3",
+        "P2 and S1 hear nothing from P1 for 5 s",
+        "The cluster still has a majority, so it carries on",
         "3 VMs start on P2",
         "3 VMs run again after 1.2 min to 1.3 min",
     ]
@@ -166,18 +166,21 @@ def test_the_runbook_of_a_site_loss_is_narrated_in_one_beat_for_each_action() ->
     narrated = titles(film)
 
     assert [title for title in narrated if "administrator" in title] == [
-        "An administrator forces quorum on S1",
-        "An administrator makes 6 volumes writable on CLARiiON S",
-        "An administrator resumes replication for 6 volumes",
+        "An administrator forces the cluster to start on S1",
+        "An administrator switches 6 volumes over to CLARiiON S",
+        "An administrator restarts the copying of 6 volumes",
     ]
-    assert narrated[-2:] == ["6 VMs migrate live to P1 and P2 in 12 min", "All VMs are running on their original nodes"]
+    assert narrated[-2:] == [
+        "6 VMs move to P1 and P2 in 12 min, without a restart",
+        "All VMs are running on their original nodes",
+    ]
     assert film.length_s < 95
 
 
 def test_a_rejected_resumption_is_not_described_as_done() -> None:
     resume = Action(kind=ActionKind.REPAIR, target="pair:lun-01", at_ms=60_000)
 
-    assert "administrator resumes" not in " ".join(titles(film_of(None, fails("array:array-s"), resume)))
+    assert "administrator restarts the copying" not in " ".join(titles(film_of(None, fails("array:array-s"), resume)))
 
 
 def test_a_design_without_vms_says_so() -> None:

@@ -202,7 +202,7 @@ def test_while_votes_are_counted_each_shows_on_its_voter_in_the_colour_of_its_si
     design = build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025))
     timeline = run(design, sequence("fail node:s2+link:link-lan"))
     film = Film(design, timeline, FallbackRuler(), translator("en"))
-    counting = next(beat for beat in film.beats if str(beat.title).startswith("Votes are counted"))
+    counting = next(beat for beat in film.beats if str(beat.title).startswith("The cluster still has a majority"))
 
     scene = film.frame(film.step_cue(counting.steps[-1]))
 

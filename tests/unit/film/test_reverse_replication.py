@@ -41,7 +41,7 @@ def test_the_captions_name_the_nodes_on_which_the_replicas_boot():
     beats = beats_of(DESIGN, played(DESIGN, "planned-failover", "planned-failover"))
     titles = [ENGLISH.render(beat.title) for beat in beats]
 
-    assert [title for title in titles if "replicas on" in title] == [
-        "2 VMs start from their replicas on S1 and S2",
-        "2 VMs start from their replicas on P1 and P2",
+    assert [title for title in titles if "copies on" in title] == [
+        "2 VMs start from their copies on S1 and S2",
+        "2 VMs start from their copies on P1 and P2",
     ]

@@ -41,8 +41,8 @@ def test_a_migration_there_and_back_is_two_beats_on_the_whole_design():
     timeline = played(act("migrate", "vm-01", to="s1"), act("migrate", "vm-01", to="p1"))
 
     assert [title.partition(" in ")[0] for title in titles(timeline)[1:]] == [
-        "VM-01 migrates live to S1",
-        "VM-01 migrates live to P1",
+        "VM-01 moves to S1",
+        "VM-01 moves to P1",
         "All VMs are running on their original nodes",
     ]
     assert not has_closeup(timeline)
@@ -53,7 +53,7 @@ def test_a_migration_there_and_back_is_two_beats_on_the_whole_design():
 def test_a_node_that_is_switched_off_is_not_described_as_a_failure():
     timeline = played(act("drain", "p1"), act("shutdown", "p1"), act("start", "p1"), act("resume", "p1"))
 
-    assert {"P1 is switched off", "P1 is switched on", "P1 is resumed"} <= set(titles(timeline))
+    assert {"P1 is switched off", "P1 is switched on", "P1 leaves maintenance mode"} <= set(titles(timeline))
     assert not [title for title in titles(timeline) if "fail" in title.lower() or "down" in title.split()]
     assert {"failure", "detection", "repair"}.isdisjoint(narrated_phases(DESIGN, timeline))
 

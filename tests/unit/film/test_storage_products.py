@@ -62,7 +62,7 @@ def test_no_frame_uses_the_words_of_srdf(product):
 
 def test_a_vm_that_leaves_its_volume_behind_has_redirected_io():
     film = _migration(design_on(STORAGE_REPLICA))
-    shown = _shown(film, _beat(film, "is redirected"))
+    shown = _shown(film, _beat(film, "disks are at"))
 
     assert "redirected I/O via P1" in shown
     assert "Source, writable" in shown
@@ -92,7 +92,7 @@ def test_a_failed_array_stops_all_vms_and_its_failback_moves_only_volumes():
 
 def test_separated_arrays_pause_and_one_stops():
     film = _film(design_on(ACTIVECLUSTER), "mediator", "link:link-replication")
-    pause = _beat(film, "I/O to 4 volumes pauses")
+    pause = _beat(film, "Access to 4 volumes stalls")
 
     assert "Mediator: failed" in _shown(film, _beat(film, "Failure: mediator"))
     assert "I/O paused" in _shown(film, pause, "array-p", share=0.6)
@@ -103,7 +103,7 @@ def test_separated_arrays_pause_and_one_stops():
 def test_the_loss_of_the_preferred_site_names_the_array_that_continues():
     film = _film(design_on(ACTIVECLUSTER), "site:site-p")
 
-    assert "4 volumes are left to Array S alone" in _shown(film, _beat(film, "Replication stops"))
+    assert "Only Array S now serves the data of 4 volumes" in _shown(film, _beat(film, "no longer copied"))
 
 
 def test_a_vm_beside_a_standby_array_writes_to_the_other_site():
@@ -116,7 +116,7 @@ def test_a_vm_beside_a_standby_array_writes_to_the_other_site():
 def test_a_pool_shows_its_failed_drive_and_the_progress_of_the_repair():
     design = design_on(S2D_CAMPUS)
     film = _film(design, "drive:p1")
-    repair = _beat(film, "has its copies on P1 again")
+    repair = _beat(film, "on P1 are complete again")
 
     assert re.search("repair [1-9]. %", _shown(film, repair, "pool", share=0.3))
     assert "1 drive failed" in _shown(film, repair, "p1")
@@ -132,7 +132,7 @@ def test_a_lost_node_degrades_only_the_pool_of_its_site():
 
 def test_the_close_up_of_a_stretch_cluster_shows_both_pools():
     film = _migration(design_on(S2D_STRETCH))
-    beat = _beat(film, "is redirected")
+    beat = _beat(film, "disks are at")
 
     assert "Source, writable" in _shown(film, beat, "lun-01:site-p")
     assert "Pool S" in _shown(film, beat, "pool-s")
@@ -160,7 +160,7 @@ def test_a_virtual_switch_without_links_is_narrated_before_the_migration():
     film = _film(design, "switch:switch-p-a")
     shown = [_shown(film, beat) for beat in film.beats]
 
-    assert "VM-01 is cut off from its clients on P1" in shown[2]
+    assert "Users can no longer reach VM-01 on P1" in shown[2]
     assert "The cluster checks that VM-01 can move" in shown[3]
 
 
@@ -170,9 +170,9 @@ def test_the_caption_counts_as_many_redirected_vms_as_the_picture():
     actions = Action(kind=ActionKind.DRAIN, target="p1"), Action(kind=ActionKind.FAIL, target="node:p2")
     film = Film(design, run(design, Scenario(id="run", name="Run", sequence=actions)), BundledRuler(), ENGLISH)
 
-    shown = _shown(film, _beat(film, "is redirected"))
+    shown = _shown(film, _beat(film, "disks are at"))
 
-    assert "The disk I/O of 10 VMs is redirected" in shown
+    assert "10 VMs run at Kolín, but their disks are at Praha" in shown
     assert "redirected I/O · 10 VMs" in shown
 
 

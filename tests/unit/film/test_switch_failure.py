@@ -29,7 +29,7 @@ def test_the_captions_show_the_detour_and_who_depended_on_the_switch():
     titles = [str(beat.title) for beat in beats_of(design, run(design, FAILURE))]
 
     assert first_detail(DESIGN) == "Traffic moves to Switch P-B and LAN B."
-    assert [title for title in titles if "miss the heartbeats of P2" in title]
+    assert [title for title in titles if "hear nothing from P2" in title]
 
 
 def test_the_closing_caption_still_shows_where_the_traffic_has_gone():

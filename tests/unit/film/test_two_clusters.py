@@ -23,11 +23,11 @@ def test_a_planned_failover_has_one_beat_for_each_stage(vms):
     narrated = titles(replicated(vms=vms), PLANNED)[1:]
 
     assert [re.split(" on | after ", title)[0] for title in narrated] == [
-        f"A planned failover of {vms} VMs to the secondary site begins",
+        f"A planned move of {vms} VMs to the secondary site begins",
         f"The last of {vms} VMs shuts down",
-        f"Replication is reversed for {vms} VMs",
-        f"The last of {vms} VMs starts from its replica",
-        f"The last of {vms} VMs has booted, and waits for its clients",
+        f"{vms} VMs are now copied in the opposite direction",
+        f"The last of {vms} VMs starts from its copy",
+        f"The last of {vms} VMs has started, but users cannot reach it yet",
         f"{vms} VMs run again",
         "All VMs are running at the secondary site",
     ]

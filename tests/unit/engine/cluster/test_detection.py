@@ -77,8 +77,8 @@ def test_a_clean_shutdown_needs_no_detection_if_the_witness_fails_during_its_reg
 @pytest.mark.parametrize(
     ("second", "caption"),
     [
-        ("fail witness@15", "miss the heartbeats of S1 and S2 for 20\u00a0s"),
-        ("repair link:link-lan@15", "S1 and S2 are heard again in time"),
+        ("fail witness@15", "hear nothing from S1 and S2 for 20\u00a0s"),
+        ("repair link:link-lan@15", "S1 and S2 answer again in time"),
     ],
 )
 def test_the_captions_show_the_whole_wait_and_not_the_part_of_it_before_the_next_action(second, caption):

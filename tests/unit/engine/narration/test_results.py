@@ -48,7 +48,7 @@ def test_the_vms_that_stay_have_a_reason_and_a_long_list_is_shortened():
     assert "Not moved either: VM-02, VM-03, VM-04, and 4 more." in second
     assert detail == (
         "No VM was interrupted. Not completed: “Drain P1”. The migration of VM-01 is refused: S1 is paused. "
-        "P1 and S1 are paused."
+        "P1 and S1 stay paused for maintenance until an administrator resumes them."
     )
 
 

@@ -65,7 +65,7 @@ def test_the_status_names_all_that_is_not_as_designed():
     assert list(map(plain, now.not_as_designed)) == [
         "Array S and the witness are down.",
         "S2 is switched off.",
-        "P1 is paused.",
+        "P1 stays paused for maintenance until an administrator resumes it.",
         "4 volumes are unprotected.",
     ]
     assert list(map(plain, now.moves)) == ["3 VMs run on other nodes."]

@@ -39,11 +39,11 @@ def captions(design, *lines):
 def test_a_second_failure_is_found_by_the_same_regroup():
     narrated = titles(MIRRORED, "fail node:s2", "fail node:p1@7")
 
-    assert "P2 and S1 miss the heartbeats of P1 and S2 for 13 s to 20 s" in narrated
+    assert "P2 and S1 hear nothing from P1 and S2 for 13 s to 20 s" in narrated
 
 
 def test_a_lost_site_affects_all_its_volumes():
-    assert "Replication stops for 4 volumes" in titles(MIRRORED, "fail site:site-p")
+    assert "4 volumes are no longer copied between the sites" in titles(MIRRORED, "fail site:site-p")
 
 
 def test_parts_that_fail_together_share_a_caption():
@@ -53,7 +53,7 @@ def test_parts_that_fail_together_share_a_caption():
 def test_the_migrations_of_a_shutdown_are_narrated_before_the_node_is_off():
     *_, moves, off = titles(MIRRORED, "shutdown p2", "start p2", "shutdown p1")
 
-    assert moves.startswith("6 VMs migrate live to P2 in ")
+    assert moves.startswith("6 VMs move to P2 in ")
     assert off == "P1 is switched off"
 
 
@@ -61,8 +61,12 @@ def test_a_drain_that_a_failure_interrupts_times_each_move_as_a_whole():
     """Three migrations of 30 s each follow one another, and the witness fails in the second."""
     narrated = titles(MIRRORED, "drain p1", "fail witness@40")
 
-    assert narrated[1:4] == ["VM-01 migrates live to P2 in 30 s", "VM-03 is on the way to P2", "Failure: witness"]
-    assert narrated[-1] == "2 VMs migrate live to P2 in 1 min"
+    assert narrated[1:4] == [
+        "VM-01 moves to P2 in 30 s, without a restart",
+        "VM-03 is on the way to P2",
+        "Failure: witness",
+    ]
+    assert narrated[-1] == "2 VMs move to P2 in 1 min, without a restart"
 
 
 def test_a_copy_that_has_nothing_to_send_gets_no_time():
@@ -81,14 +85,14 @@ def test_a_node_that_was_dead_has_missed_no_heartbeats_and_runs_no_cluster():
     narrated = captions(TWO_CLUSTERS, "fail site:site-p", "repair node:p1@15")
 
     assert "The cluster stays stopped" in narrated
-    assert "heartbeats" not in narrated
+    assert "nothing from" not in narrated
     assert "runs again" not in narrated
 
 
 def test_vms_that_are_cut_off_are_counted_and_never_called_running():
     design = switched("storage-replica", NetworkLayout.SEPARATE_STORAGE)
 
-    assert f"{len(design.vms)} VMs are cut off from their clients on P1 and P2" in titles(design, *BOTH_SWITCHES)
+    assert f"Users can no longer reach {len(design.vms)} VMs on P1 and P2" in titles(design, *BOTH_SWITCHES)
 
 
 @pytest.mark.slow
@@ -102,7 +106,7 @@ def test_switching_both_sites_off_takes_one_caption_for_all_vms():
 def test_a_stopped_cluster_does_not_stop_again():
     narrated = titles(built(Blueprint(2, 2)), "fail link:link-lan", "fail node:s2")
 
-    assert sum(title.startswith("Quorum is lost") for title in narrated) == 1
+    assert sum(title.startswith("The cluster stops") for title in narrated) == 1
     assert narrated[-1] == "Failure: node S2"
 
 
@@ -128,14 +132,14 @@ def test_nodes_with_an_outdated_database_are_not_described_as_a_split():
 
     assert "Nodes that have missed changes of the cluster cannot use the witness." in narrated
     assert "preferred site" not in narrated
-    assert "heartbeats" not in narrated
+    assert "nothing from" not in narrated
 
 
 def test_a_rule_is_said_once_in_a_film():
     narrated = captions(MIRRORED, "drain p1", "resume p1", "drain p2")
 
-    assert narrated.count("A paused node keeps its vote") == 1
-    assert narrated.count("is paused.") >= 2
+    assert narrated.count("It keeps its vote") == 1
+    assert narrated.count("enters maintenance mode.") == 2
 
 
 def test_a_site_that_was_repaired_is_not_repaired_again_with_its_node():
@@ -154,7 +158,7 @@ def test_a_failed_resource_is_named_and_its_repair_is_offered():
 
 def test_a_migration_still_reports_its_pause_if_another_action_begins_before_it_ends():
     alone = beats_of(MIRRORED, played(MIRRORED, "migrate vm-01 p2", "wait 1"))
-    [migration] = [beat for beat in alone if "migrates live" in plain(beat.title)]
+    [migration] = [beat for beat in alone if "without a restart" in plain(beat.title)]
     [result] = played(MIRRORED, "migrate vm-01 p2").actions
 
     narrated = captions(MIRRORED, "migrate vm-01 p2", f"fail vm:vm-04@{result.end_us / 1e6 - 0.001:.3f}")
@@ -174,24 +178,24 @@ def test_a_vm_has_restarted_even_if_another_action_begins_between_its_boot_and_i
 def test_a_second_copy_is_said_to_be_back_even_if_the_next_action_begins_at_once():
     narrated = captions(MIRRORED, "fail pair:lun-01", "repair pair:lun-01", "wait 60@0")
 
-    assert "has a current second copy again" in narrated
+    assert "is up to date at both sites again" in narrated
 
 
 def test_a_migration_reports_its_own_pause_and_not_that_of_the_volume_move_before_it():
     narrated = captions(design_named("operated:522"), "move-volume lun-01 s1")
 
-    assert "2 VMs migrate live to S1 in 1 min. The longest pause was 820 ms." in narrated
+    assert "2 VMs move to S1 in 1 min, without a restart. The longest pause was 820 ms." in narrated
 
 
 def test_an_array_is_not_said_to_serve_a_volume_alone_before_it_has_won_the_arbitration():
     narrated = captions(design_named("operated:455"), "fail site:site-s")
 
-    assert narrated.index("I/O to LUN-01 pauses") < narrated.index("LUN-01 is left to Array P alone")
+    assert narrated.index("Access to LUN-01 stalls") < narrated.index("Only Array P now serves the data of LUN-01")
 
 
 def test_a_second_copy_is_said_to_be_back_even_if_it_is_lost_again_later():
     """Four volumes are copied before the first action. Two of them lose their protection again when their VMs move."""
-    assert "4 volumes have current second copies again" in captions(design_named("operated:489"), "fail node:p1")
+    assert "4 volumes are up to date at both sites again" in captions(design_named("operated:489"), "fail node:p1")
 
 
 @pytest.mark.slow
@@ -206,7 +210,7 @@ def test_a_vm_that_moves_to_the_node_which_carried_its_io_is_not_redirected_ther
 def test_a_vote_that_an_administrator_has_removed_is_no_tie_break():
     narrated = captions(design_named("backup-tier"), "vote p1 0", "fail node:p2")
 
-    assert "Quorum is lost" in narrated
+    assert "has lost its majority" in narrated
     assert "tie-break" not in narrated
 
 
@@ -220,4 +224,4 @@ def test_the_outage_of_a_vm_that_needed_the_other_nodes_drives_counts_from_the_c
 def test_a_migration_that_ends_after_a_later_failure_still_reports_its_pause():
     narrated = captions(design_named("storage-replica"), "migrate vm-02 p1", "failback", "fail link:path-s@29.752")
 
-    assert "VM-02 migrates live to S1 in 30 s. The longest pause was" in narrated
+    assert "VM-02 moves to S1 in 30 s, without a restart. The longest pause was" in narrated

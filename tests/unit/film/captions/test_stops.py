@@ -19,7 +19,11 @@ def stops(design, *lines):
 
 def test_vms_that_fail_over_one_after_another_are_not_all_said_to_be_in_one_stage():
     design = replicated(vms=20)
-    stages = {"shuts down": GuestStatus.DOWN, "starts from": GuestStatus.STARTING, "waits": GuestStatus.UNREACHABLE}
+    stages = {
+        "shuts down": GuestStatus.DOWN,
+        "starts from": GuestStatus.STARTING,
+        "cannot reach": GuestStatus.UNREACHABLE,
+    }
     narrated = stops(design, "planned-failover")
 
     for words, status in stages.items():
@@ -45,7 +49,7 @@ def test_an_array_is_switched_on_before_its_copies_are_current():
     titles = [str(beat.title) for beat, _ in stops(design, "shutdown site-p", "start site-p@3600")]
 
     array, copies, nodes = (
-        next(place for place, title in enumerate(titles) if words in title) for words in ("Array P", "second cop", "P1")
+        next(place for place, title in enumerate(titles) if words in title) for words in ("Array P", "up to date", "P1")
     )
     assert array < copies < nodes
 
@@ -55,7 +59,7 @@ def test_copies_that_catch_up_while_their_node_joins_are_said_once_it_has_joined
 
     narrated = stops(design, "shutdown s1", "start s1@60")
 
-    ((_, state),) = (stop for stop in narrated if "second cop" in f"{stop[0].title} {stop[0].detail}")
+    ((_, state),) = (stop for stop in narrated if "up to date" in f"{stop[0].title} {stop[0].detail}")
     assert "s1" in state.quorums[0].active_members
 
 
@@ -65,6 +69,6 @@ def test_nodes_without_any_vote_are_not_said_to_have_at_most_none():
     count = next(step.count for step in reversed(timeline.steps) if step.count is not None)
 
     assert (count.gathered, count.winners) == (0, ())
-    for text in (beats_of(design, timeline)[-2].title, quorum_text(design, count)):
+    for text in (beats_of(design, timeline)[-2].detail, quorum_text(design, count)):
         assert "vote" in str(text)
         assert "0" not in str(text)

@@ -141,7 +141,7 @@ def test_the_matrix_the_finding_and_the_film_name_the_saved_vm():
 
     assert "saved to free memory, and stays off: VM-02." in ENGLISH.render(row(design, "node:p1").verdict.reason)
     assert any("The cluster saves VM-02 to make room" in finding for finding in findings)
-    assert "VM-02 is saved to free memory on P2" in [ENGLISH.render(beat.title) for beat in beats]
+    assert "VM-02 is put to sleep to free memory on P2" in [ENGLISH.render(beat.title) for beat in beats]
 
 
 def annual_minutes(design):
