@@ -91,7 +91,11 @@ PLANTED_FAULTS = {
         _SITE_LOSS, wording, "vms_text", _with_last_argument(_one_fewer), "goes down with"
     ),
     "a caption counts a volume too few": PlantedFault(
-        _SITE_LOSS, wording, "volumes_text", _with_last_argument(_one_fewer), "counts too few: Replication stops"
+        _SITE_LOSS,
+        wording,
+        "volumes_text",
+        _with_last_argument(_one_fewer),
+        "too few: {who} is no longer copied",
     ),
     "a caption names a wrong node": PlantedFault(
         _NODE_LOSS, wording, "nodes_text", _with_last_argument(lambda _: {"s2"}), "starts on"
