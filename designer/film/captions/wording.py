@@ -68,8 +68,8 @@ _OF_NODES = {
     Topic.NODE_RESUMED: msg_n("{nodes} leaves maintenance mode", "{nodes} leave maintenance mode", 0),
     Topic.HEARTBEATS_BACK: msg_n("{nodes} answers again in time", "{nodes} answer again in time", 0),
     Topic.POOL_BEHIND: msg_n(
-        "The storage is missing copies of its data on {nodes}",
-        "The storage is missing copies of its data on {nodes}",
+        "Copies of the data on {nodes} are unavailable",
+        "Copies of the data on {nodes} are unavailable",
         0,
     ),
 }

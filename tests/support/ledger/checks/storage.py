@@ -12,7 +12,7 @@ _BEGINNINGS: dict[str, tuple[Reading, str, str]] = {
     "{who} is no longer copied between the sites": (readings.unreplicated, "who", "luns"),
     "The two copies of {who} can now drift apart": (readings.split_volumes, "who", "luns"),
     "{who} stops serving data": (readings.offline_pools, "who", "pools"),
-    "The storage is missing copies of its data on {nodes}": (readings.nodes_without_pool_copies, "nodes", "nodes"),
+    "Copies of the data on {nodes} are unavailable": (readings.nodes_without_pool_copies, "nodes", "nodes"),
     "{who} no longer has an up-to-date copy at the other site": (readings.without_replica, "who", "vms"),
 }
 """Each title with the reading that begins to hold, the argument that lists its subjects, and their collection."""
