@@ -227,9 +227,9 @@ class _StateFacts:
                 len(paused),
                 nodes=nodes_text(design, paused),
             )
-        if removed := [fact.subject for fact in self.of(FactKind.VOTE) if not fact.detail]:
+        if removed := [fact.subject for fact in self.of(FactKind.VOTE) if fact.detail == 0]:
             yield removed_vote_text(design, removed)
-        if added := [fact.subject for fact in self.of(FactKind.VOTE) if fact.detail]:
+        if added := [fact.subject for fact in self.of(FactKind.VOTE) if fact.detail == 1]:
             yield msg_n(
                 "{nodes} has a vote that the design does not give it.",
                 "{nodes} have votes that the design does not give them.",

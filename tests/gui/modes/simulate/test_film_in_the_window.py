@@ -262,6 +262,7 @@ def test_a_headline_wraps_in_a_narrow_caption_of_steady_height(qtbot, page):
     page.play_event("site:site-p")
     page.view.show_events()
     caption = page.view.film_screen.caption
+    caption.setFixedWidth(500)
     heights, title_heights = set(), set()
 
     for beat in page.playback.film.beats[:-1]:
