@@ -109,6 +109,7 @@ def _result_json(result: ActionResult) -> dict[str, Any]:
         "stayed": list(result.stayed),
         "restarted": list(result.restarted),
         "vms_down": list(result.vms_down),
+        "unconverged": list(result.unconverged),
     }
 
 

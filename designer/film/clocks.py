@@ -7,6 +7,7 @@ from designer.base.units import duration_text
 from designer.engine.kernel.outages import OutageKind
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.narration.slow_migration import UNKNOWN_TIME
 from designer.engine.totals import longest_outage_us
 
 ELAPSED = msg_in("name of a clock", "elapsed")
@@ -17,17 +18,20 @@ _DOWNTIME = msg("downtime")
 class ClockReading(Struct, frozen=True):
     name: Message
     time_us: int
+    is_unknown: bool = False
 
     @property
     def figure(self) -> Message:
         """The time, rounded as in the captions and the documents."""
-        return duration_text(self.time_us)
+        return UNKNOWN_TIME if self.is_unknown else duration_text(self.time_us)
 
 
 def clock_readings(timeline: Timeline, step: int, time_us: int) -> tuple[ClockReading, ...]:
     """Return the clocks above or below a film of the whole design; the step -1 stands for the opening."""
     elapsed = ClockReading(ELAPSED, time_us)
     state = timeline.state_after(step)
+    if any(state.vm(vm_id).unconverged_since_us is not None for vm_id in timeline.unconverged):
+        return elapsed, ClockReading(_DOWNTIME, downtime_so_far_us(timeline, state, time_us), is_unknown=True)
     if len(timeline.actions) > 1 and (since_us := _lasting_since_us(timeline, state)) is not None:
         return elapsed, ClockReading(_DOWNTIME, max(time_us - since_us, 0))
     return elapsed, ClockReading(outage_name(timeline), downtime_so_far_us(timeline, state, time_us))

@@ -10,8 +10,9 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Mark, Path
 from designer.drawing.graphics.scene import FLOW_Z, LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
+from designer.drawing.symbols.link import LinkKind, cross, directed, quality_text, stroke_of
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.link_quality import qualities
 from designer.engine.kernel.state import ClusterState
 from designer.engine.transfer.bandwidth import rate_text_of
 from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, CloseupLayout, Migration, item, line_label, line_note
@@ -45,6 +46,9 @@ def network_items(
     if path is None:  # so that the cut link can be repaired from the picture
         element = next((link.id for link in design.network_links if link.id in down_of(state).links), network.id)
     stroke = Stroke(Role.PRIMARY, 2.4 if is_sending else 1.2) if path else stroke_of(LinkKind.LAN, Health.DOWN)
+    quality = qualities(state).get(element) if path else None
+    if quality is not None:
+        stroke = stroke_of(LinkKind.LAN, Health.DEGRADED)
     marks = directed(points, stroke, forward=is_sending, backward=False)
     yield item("network", element, marks if path else (*marks, *cross(Point(middle, y))), LINE_Z)
     if is_sending and flow is not None:
@@ -56,7 +60,8 @@ def network_items(
     words, at = with_dot(network.name, rate), Point(middle, y)
     pill = line_label(words, at, stroke.role, lettering)
     if path and path.line:
-        pill += line_note(msg("over {link}", link=path.line.name), at, lettering)
+        over = msg("over {link}", link=path.line.name)
+        pill += line_note(over if quality is None else with_dot(over, quality_text(quality)), at, lettering)
     yield item("network:label", element, pill, LABEL_Z)
 
 

@@ -10,9 +10,10 @@ from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.overlays.storage_state import pair_look, storage_healths
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
+from designer.drawing.symbols.link import LinkKind, cross, directed, quality_text, stroke_of
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.link_quality import quality_of_link
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.state import (
     Access,
@@ -46,6 +47,7 @@ from designer.model.array import Array, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.pool import StoragePool
 from designer.model.products import product_of
+from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 
 _IN_STEP = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 _UPDATING = frozenset({PairState.R1_UPDATING, PairState.R1_UPDATED})
@@ -309,6 +311,14 @@ class StoragePainter:
             return Mirroring.CATCHING_UP
         return Mirroring.ASYNCHRONOUS if lun.mode is ReplicationMode.ASYNC else Mirroring.SYNCHRONOUS
 
+    def _degradation(self, lun: LunPair, state: ClusterState) -> Quality | None:
+        """Return the quality of a degraded link that replicates the volume; None if there is none."""
+        for link in self._design.replication_links:
+            quality = quality_of_link(self._design, state, link)
+            if {link.a, link.b} == lun.arrays and quality != NO_DEGRADATION:
+                return quality
+        return None
+
     def _joins_nodes(self, state: ClusterState) -> bool:
         """Whether the two opened nodes replicate. If one is cut off from its storage, others do it unseen."""
         return self._between_nodes and all(self._reached(node_id, state) for node_id, _ in self._layout.nodes)
@@ -335,7 +345,8 @@ class StoragePainter:
             tip = towards(leg[-2], leg[-1], max(round(distance(leg[-2], leg[-1]) * share), _SHORTEST_ARROW))
             serving = [array for array in pair.arrays_writable if not self._stands_by(lun, pair, array)]
             both = len(serving) > 1 and look_of(self._design, lun).is_two_way
-            marks = directed((*leg[:-1], tip), stroke_of(LinkKind.REPLICATION), forward=True, backward=both)
+            health = Health.UP if self._degradation(lun, state) is None else Health.DEGRADED
+            marks = directed((*leg[:-1], tip), stroke_of(LinkKind.REPLICATION, health), forward=True, backward=both)
         return item(f"{lun.id}:replication", lun.id, marks, LINE_Z)
 
     def _mirror_label(self, state: ClusterState) -> SceneItem:
@@ -345,6 +356,8 @@ class StoragePainter:
         is_cut = mirroring is Mirroring.CUT
         is_swapping = not is_cut and _is_swapping(state.procedure_of(self._migration.vm))
         words, role = look.reversal if is_swapping else mirroring.text, Role.FAILED if is_cut else Role.REPLICATION
+        if quality := self._degradation(lun, state):
+            words, role = with_dot(words, quality_text(quality)), role if is_cut else Role.PENDING
         top, bottom = (_middle(self._mirror_line(row, "", state)) for row in (first_row, last_row))
         joins_nodes = self._joins_nodes(state)
         marks = line_label(words, top, role, self._lettering, is_below=joins_nodes)

@@ -17,6 +17,7 @@ from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.outages import OutageKind
 from designer.engine.kernel.state import ClusterState, ProcedureKind, VmCondition
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.narration.slow_migration import UNKNOWN_TIME
 from designer.film.beat import Cue
 from designer.film.clocks import blackout_so_far_us
 from designer.film.closeup_layout import NOTE, TEXT, CloseupLayout, Migration, item, user_text
@@ -90,7 +91,13 @@ class User:
         role = Role.TEXT if outage_us else Role.ONLINE
         if not is_answered:
             role = Role.PENDING if is_pause else Role.FAILED
-        yield centred(duration_text(outage_us), 35, Style(_FIGURE_SIZE, Face.SEMIBOLD, role), "outage")
+        is_unknown = state.vm(self._vm_id).unconverged_since_us is not None
+        yield centred(
+            UNKNOWN_TIME if is_unknown else duration_text(outage_us),
+            35,
+            Style(_FIGURE_SIZE, Face.SEMIBOLD, role),
+            "outage",
+        )
         name = msg("paused so far") if is_pause else msg("downtime so far")
         yield centred(name, 18, Style(TEXT.size, Face.MEDIUM, role), "outage:name")
         yield centred(msg("elapsed {time}", time=duration_text(time_us)), 2, NOTE, "elapsed")

@@ -78,15 +78,17 @@ def vm_lane(timeline: Timeline) -> tuple[LanePart, ...]:
         if not parts or parts[-1].text != text:
             parts.append(LanePart(*place, role, text))
     ends_us = (*(part.time_us for part in parts[1:]), None)
-    return tuple(_with_length(part, end_us, outages) for part, end_us in zip(parts, ends_us, strict=True))
+    return tuple(_with_length(timeline, part, end_us, outages) for part, end_us in zip(parts, ends_us, strict=True))
 
 
-def _with_length(part: LanePart, end_us: int | None, outages: Sequence[_Outage]) -> LanePart:
+def _with_length(timeline: Timeline, part: LanePart, end_us: int | None, outages: Sequence[_Outage]) -> LanePart:
     """Add to an interruption the longest outage of one VM in it. One without an end lasts beyond the run."""
     if part.role is Role.ONLINE or end_us == part.time_us:
         return part
     length = msg_in("outage", "not over")
-    if end_us is not None:
+    if end_us is not None and timeline.has_unconverged_pause(part.time_us, end_us):
+        length = msg_in("outage", "length unknown")
+    elif end_us is not None:
         spans = (
             (since_us, end_us if until_us is None else until_us)
             for (_, since_us), until_us, (_, text) in outages

@@ -35,11 +35,12 @@ def compare_with_lateral(design: Design, timeline: Timeline) -> MigrationCompari
     """Return the comparison for a completed live migration of one VM to another site, else None.
 
     A run with faults or a volume move has none, because their delays would be blamed on the distance. Nor has a
-    VM that leaves its volume behind: its time says nothing about a move of the storage.
+    VM that leaves its volume behind: its time says nothing about a move of the storage. A copy that does not
+    converge has no time to compare.
     """
     if not is_single_move(timeline) or timeline.outcome is not RunOutcome.COMPLETED:
         return None
-    if any(step.phase in _DISTURBANCES for step in timeline.steps):
+    if any(step.phase in _DISTURBANCES for step in timeline.steps) or timeline.unconverged:
         return None
     migration = single_migration(timeline)
     if any(volume_moves(step.state) for step in timeline.steps):
@@ -55,7 +56,7 @@ def compare_with_lateral(design: Design, timeline: Timeline) -> MigrationCompari
             within = run(variant, Scenario(id="lateral", name="Lateral", sequence=(request,)))
         except DesignerError:
             continue
-        if within.outcome is RunOutcome.COMPLETED:
+        if within.outcome is RunOutcome.COMPLETED and not within.unconverged:
             neighbour = node.name if variant is design else None
             return MigrationComparison(timeline, within, design.name_of(vm), source.name, target.name, neighbour)
     return None

@@ -2,6 +2,7 @@
 
 from copy import replace
 from functools import lru_cache
+from typing import NamedTuple
 
 from designer.base.texts import Translator
 from designer.drawing.diagram.compose import PictureOptions
@@ -21,9 +22,17 @@ from designer.film.status_strip import StatusStrip
 from designer.film.traffic import POSITIONS, traffic_items
 from designer.model.design import Design
 from designer.model.view import View
+from designer.resilience.network.link_quality import Quality
 
 _MARGIN = 8.0
 _CACHED = 64
+
+
+class _Trouble(NamedTuple):
+    """The parts that have failed, and the degraded links with their quality."""
+
+    failed: frozenset[str]
+    degraded: tuple[tuple[str, Quality], ...]
 
 
 class NetworkFrames:
@@ -45,14 +54,14 @@ class NetworkFrames:
         self._glides = Glides(timeline, script or script_of(design, timeline))
         self._still, self._flowing = lru_cache(_CACHED)(self._compose), lru_cache(_CACHED)(self._with_traffic)
         faults = (at for at, step in enumerate(timeline.steps) if step.kind is StepKind.FAULT)
-        whole = around(item.bounds for at in (-1, *faults) for item in self._still(self._failed(at)))
+        whole = around(item.bounds for at in (-1, *faults) for item in self._still(self._trouble(at)))
         self._strip = StatusStrip(design, whole, self._lettering, timeline) if has_status else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the picture at a cue. The dots of the traffic advance by one spacing a second."""
         position = 0 if reduced_motion else int(self._glides.screen_time(cue) * POSITIONS) % POSITIONS
-        items = self._flowing(self._failed(cue.step), position)
+        items = self._flowing(self._trouble(cue.step), position)
         if self._strip is not None:
             items += (
                 *self._strip.status(self._timeline.state_after(cue.step)),
@@ -60,17 +69,19 @@ class NetworkFrames:
             )
         return ordered(items)
 
-    def _failed(self, step: int) -> frozenset[str]:
-        health = condition_in(self._design, self._timeline.state_after(step)).health
-        return frozenset(key for key in health if health[key] is Health.DOWN)
+    def _trouble(self, step: int) -> _Trouble:
+        condition = condition_in(self._design, self._timeline.state_after(step))
+        failed = frozenset(key for key, health in condition.health.items() if health is Health.DOWN)
+        return _Trouble(failed, tuple(condition.qualities.items()))
 
-    def _with_traffic(self, failed: frozenset[str], position: int) -> tuple[SceneItem, ...]:
-        items = self._still(failed)
+    def _with_traffic(self, trouble: _Trouble, position: int) -> tuple[SceneItem, ...]:
+        items = self._still(trouble)
         return (*items, *traffic_items(self._design, items, position))
 
-    def _compose(self, failed: frozenset[str]) -> tuple[SceneItem, ...]:
+    def _compose(self, trouble: _Trouble) -> tuple[SceneItem, ...]:
         """Return the view without the table of networks below the sites."""
-        lettering, condition = self._lettering, DisplayState(health=dict.fromkeys(failed, Health.DOWN))
+        lettering = self._lettering
+        condition = DisplayState(health=dict.fromkeys(trouble.failed, Health.DOWN), qualities=dict(trouble.degraded))
         scene = cluster_scene(self._design, View.NETWORK, lettering, self._options, condition=condition)
         bottom = max(item.bounds.bottom for item in scene.items if item.z == SITE_Z)
         return tuple(item for item in scene.items if item.bounds.y < bottom)

@@ -61,7 +61,7 @@ class FilmOverview:
         self._options = replace(options, legend=False, vms=False, notes=False)
         self._diagrams = DiagramSeries(design, self._lettering, self._options)
         failed = {step.time_us: step.state for step in script.landmarks if step.kind is StepKind.FAULT}
-        distinct = {down_of(state): state for state in failed.values()}
+        distinct = {(down_of(state), state.degraded): state for state in failed.values()}
         reversals = [step.state for step in script.landmarks if step.kind is StepKind.REPLICATION_REVERSED]
         conditions = (condition_in(design, state) for state in (timeline.start, *distinct.values(), *reversals[:1]))
         whole = around(

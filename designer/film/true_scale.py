@@ -45,7 +45,9 @@ def scale_parts(timeline: Timeline, vm_id: str) -> tuple[ScalePart, ...]:
         if outage.vm == vm_id:
             run_until(outage.start_us)
             time = duration_text(outage.length_us)
-            if outage.kind is OutageKind.PAUSE:
+            if outage.is_unconverged:
+                role, text = Role.FAILED, msg("down for an unknown time")
+            elif outage.kind is OutageKind.PAUSE:
                 role, text = Role.PENDING, msg("paused for {time}", time=time)
             else:
                 role, text = Role.FAILED, msg("down for {time}", time=time)

@@ -15,10 +15,11 @@ from designer.cli.projects import PreparedOutput, add_project_options, open_desi
 from designer.cli.scenario import add_scenario_options
 from designer.cli.usage import Options
 from designer.engine.kernel.guest_status import is_running
-from designer.engine.kernel.state import REPLICA
+from designer.engine.kernel.state import REPLICA, Phase
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.results import result_text
+from designer.engine.narration.slow_migration import UNKNOWN_TIME
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.engine.status.ending import ending_of
 from designer.infrastructure.storage.io_pause import crossing_text, io_pause_text
@@ -88,6 +89,8 @@ def _print_steps(timeline: Timeline, console: Console) -> None:
     rows = []
     for step in timeline.steps:
         duration = _time(step.duration_us) if step.duration_us else ""
+        if step.phase is Phase.STOP_AND_COPY and timeline.has_unconverged_pause(step.time_us, step.end_us):
+            duration = UNKNOWN_TIME
         rows.append((str(step.n), _time(step.time_us), duration, PHASE[step.phase], step.text))
     console.table(heads, rows, right=(0, 1, 2))
     console.line("")
@@ -108,7 +111,7 @@ def _ending(design: Design, timeline: Timeline, scenario_notes: Iterable[Message
     texts = [with_full_stop(with_label(design.label, title))]
     if detail is not None:
         texts.append(detail)
-    total = msg("Total time {total}.", total=duration_text(timeline.total_us))
+    total = msg("Total time {total}.", total=UNKNOWN_TIME if timeline.unconverged else duration_text(timeline.total_us))
     return [*texts, *scenario_notes, sentences(total, _transfer(timeline)), *_notes(design, timeline)]
 
 

@@ -31,7 +31,7 @@ from designer.drawing.routes.routing import (
 )
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
-from designer.drawing.symbols.link import CORNER, LinkKind, line_marks
+from designer.drawing.symbols.link import CORNER, LinkKind, degraded_texts, line_marks
 from designer.infrastructure.topology.carriers import carried_links
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
@@ -52,7 +52,10 @@ def wire_lan(wiring: LinkPainter) -> None:
         if link is not architecture_look(wiring.design).arrow_link():
             between.setdefault(frozenset((link.a, link.b)), []).append(link)
     for links in between.values():
-        looks = {(link.id in wiring.revealed, wiring.is_down(link.id), wiring.waypoints(link.id)) for link in links}
+        looks = set()
+        for link in links:
+            state = wiring.is_down(link.id), wiring.condition.qualities.get(link.id)
+            looks.add((link.id in wiring.revealed, state, wiring.waypoints(link.id)))
         if len(looks) == 1:
             _wire_line(wiring, links, lane=0)
         else:
@@ -91,6 +94,8 @@ def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> 
     texts = _label_texts(links)
     if is_cut:
         texts = down_texts(texts[-1])
+    elif quality := wiring.condition.qualities.get(link.id):
+        texts = degraded_texts(texts[-1], quality)
     elif len({route.rate_mbit for route in links}) == 1:
         texts += (rate_text(sum(route.rate_mbit for route in links)),)  # for a name that is wider than the gap
     captions = _captions(wiring.design, links, lane)

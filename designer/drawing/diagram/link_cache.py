@@ -65,7 +65,7 @@ def wire(wiring: LinkPainter) -> None:
 
 def _link_states(condition: DisplayState) -> tuple[object, ...]:
     """Return the part of a condition that links show; most steps of a simulation change only VMs."""
-    return condition is AS_DESIGNED, condition.health, condition.pairs, condition.progress
+    return condition is AS_DESIGNED, condition.health, condition.qualities, condition.pairs, condition.progress
 
 
 def _routing_inputs(design: Design) -> tuple[object, ...]:

@@ -15,7 +15,7 @@ from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import LinkAnchor, facing_ports, facing_side, port, port_towards, through
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, ReplicaArrow
-from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
+from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed, quality_text
 from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_interval
@@ -24,6 +24,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
 from designer.planning.sizing.links import wan_need_mbit
+from designer.resilience.network.link_quality import Quality
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
 _LEAST_NAME_EMS = 5
@@ -74,7 +75,7 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     title = Style(12, Face.SEMIBOLD, colour)
     name = name_lines(design, title, max(room, _LEAST_NAME_EMS * lettering.size(title)), lettering)
     above = tuple(_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering))
-    below = _link_lines(design, link, pill.rect, room, lettering=lettering)
+    below = _link_lines(design, link, pill.rect, room, lettering=lettering, quality=condition.qualities.get(link.id))
     marks = _fitting_parts(wiring, (pill.marks, above, below))
     if is_cut:
         marks += cross(Point(pill.rect.x - _CLEARANCE, at.y) if at == middle else middle)
@@ -117,10 +118,10 @@ def _fitting_parts(wiring: LinkPainter, parts: Sequence[tuple[Mark, ...]]) -> tu
 
 
 def _link_lines(
-    design: Design, link: NetworkLink, pill: Rect, room: float, *, lettering: Lettering
+    design: Design, link: NetworkLink, pill: Rect, room: float, *, lettering: Lettering, quality: Quality | None
 ) -> tuple[Mark, ...]:
     """Write below the pill as many of the link's facts as fit between the sites, and a typed name."""
-    facts, role = _link_facts(design, link)
+    facts, role = _link_facts(design, link) if quality is None else ((quality_text(quality),), Role.PENDING)
     style = Style(11, role=role)
     fitting = tuple(takewhile(lambda fact: lettering.width(fact, style) <= room, facts))
     lines = tuple(_lines(fitting, style, pill, room, lettering=lettering))
@@ -132,7 +133,7 @@ def _link_lines(
     return *lines, lettering.line(link.name, at, name_style, anchor="middle", room=room)
 
 
-def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:
+def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, ...], Role]:
     """Return ``WAN 1 Gbit/s`` and ``needs 290 Mbit/s``, with the colour that says whether the link is enough."""
     load = replica_load(design)
     needed_mbit = wan_need_mbit(design)

@@ -13,7 +13,7 @@ from designer.drawing.routes.routing import (
     port_towards,
     through,
 )
-from designer.drawing.symbols.link import ARROW_ROOM, LinkKind, directed
+from designer.drawing.symbols.link import ARROW_ROOM, LinkKind, degraded_texts, directed, quality_text
 from designer.infrastructure.topology.carriers import carried_links, is_on_routes, sites_of
 from designer.model.link import ReplicationLink
 
@@ -43,9 +43,15 @@ def _wire_link(wiring: LinkPainter, link: ReplicationLink) -> None:
     wiring.add_line(link.id, marks, points, link_hint(name, link.rate_mbit, link.rtt_us))
     is_cut = is_down and not wiring.is_down(link.a, link.b, *sites_of(wiring.design, link))
     texts = look.state_texts() or look.usual_texts()
+    captions = look.captions()
+    if quality := wiring.condition.qualities.get(link.id):
+        if look.state_texts():
+            captions.append(quality_text(quality))
+        else:
+            texts = degraded_texts(look.short_name, quality)
     if is_down:
         texts = down_texts(look.name) if is_cut else (msg("mirror stopped"), msg_in("state of an element", "stopped"))
-    wiring.add_label(link.id, texts, points, role=stroke.role, cut=is_cut, captions=look.captions())
+    wiring.add_label(link.id, texts, points, role=stroke.role, cut=is_cut, captions=captions)
 
 
 def _port_pairs(first: Rect, second: Rect, share: float) -> list[tuple[LinkAnchor, LinkAnchor]]:

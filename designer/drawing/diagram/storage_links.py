@@ -12,7 +12,7 @@ from designer.drawing.graphics.scene import LINE_Z, SceneItem
 from designer.drawing.routes.routing import LinkAnchor, Side, facing_ports, port, port_towards, through
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
-from designer.drawing.symbols.link import CORNER, LinkKind, cross, line_marks
+from designer.drawing.symbols.link import CORNER, LinkKind, cross, degraded_texts, line_marks
 from designer.infrastructure.topology.witness_paths import is_remote
 from designer.infrastructure.two_clusters.clusters import used_witness_paths
 from designer.model.link import WitnessPath
@@ -63,6 +63,8 @@ def _wire_witness(wiring: LinkPainter, path: WitnessPath) -> None:
     wiring.add_line(path.id, line_marks(rounded_polyline(points, CORNER), stroke), points, facts)
     if wiring.is_down(path.id) and not wiring.is_down(path.site, witness.id, witness.site or ""):
         wiring.add_label(path.id, down_texts(path.name), points, role=stroke.role, cut=True)
+    elif quality := wiring.condition.qualities.get(path.id):
+        wiring.add_label(path.id, degraded_texts(path.name, quality), points, role=stroke.role)
     elif path.id in wiring.revealed:
         wiring.add_label(path.id, (facts, delay), points, role=stroke.role)
 

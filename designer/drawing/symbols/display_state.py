@@ -12,6 +12,7 @@ from msgspec import Struct
 from designer.base.texts import Message, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.array import LunPair, PairState
+from designer.resilience.network.link_quality import Quality
 
 _REPLICATING = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT, PairState.SYNC_IN_PROGRESS})
 
@@ -31,6 +32,8 @@ class Health(StrEnum):
     UP = "up"
     PENDING = "pending"
     ISOLATED = "isolated"
+    DEGRADED = "degraded"
+    """A link that works, with added latency or packet loss."""
     DOWN = "down"
     OFF = "off"
     """Switched off as planned. It is drawn grey and unlit, where what has failed is red and crossed out."""
@@ -180,6 +183,8 @@ class DisplayState:
     captions: Mapping[str, Message] = field(default_factory=dict)
     planned_off: frozenset[str] = frozenset()
     paused_nodes: frozenset[str] = frozenset()
+    qualities: Mapping[str, Quality] = field(default_factory=dict)
+    """The added latency and the packet loss of each link whose health is DEGRADED."""
 
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""

@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 from enum import StrEnum
 
+from designer.base.texts import Message, msg, with_commas, with_dot
+from designer.base.units import milliseconds_text
 from designer.drawing.graphics.geometry import (
     Curve,
     Point,
@@ -16,6 +18,8 @@ from designer.drawing.graphics.geometry import (
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import Group, Mark, Path, area, line
 from designer.drawing.symbols.display_state import Health
+from designer.resilience.cluster.fault_syntax import packet_loss_text
+from designer.resilience.network.link_quality import Quality
 
 
 class LinkKind(StrEnum):
@@ -45,6 +49,7 @@ STROKES = {
     LinkKind.TWO_WAY: Stroke(Role.REPLICATION, 3.0),
 }
 _DOWN_DASH = (6.0, 5.0)
+_DEGRADED_DASH = (14.0, 4.0, 3.0, 4.0)
 _ARROW_LENGTH, _ARROW_HALF = 13.0, 6.5
 _SHORTEST_ARROW = 5.0
 ARROW_ROOM = 20.0
@@ -53,7 +58,7 @@ _CROSS = 5.5
 
 
 def stroke_of(kind: LinkKind, health: Health = Health.UP, *, replicating: bool = True, weight: float = 1.0) -> Stroke:
-    """Return a link's stroke, enlarged by ``weight``; failed and non-replicating links change colour and pattern."""
+    """Return a link's stroke, enlarged by ``weight``; a link in trouble changes colour and pattern."""
     stroke = STROKES[kind]
     if health is Health.DOWN:
         stroke = Stroke(Role.FAILED, max(1.4, stroke.width * 0.7), _DOWN_DASH)
@@ -61,7 +66,21 @@ def stroke_of(kind: LinkKind, health: Health = Health.UP, *, replicating: bool =
         stroke = Stroke(Role.OFFLINE, max(1.4, stroke.width * 0.7), _DOWN_DASH)
     elif not replicating:
         stroke = Stroke(Role.PENDING, stroke.width, (10.0, 5.0))
+    elif health is Health.DEGRADED:
+        stroke = Stroke(Role.PENDING, max(2.4, stroke.width), _DEGRADED_DASH)
     return Stroke(stroke.role, stroke.width * weight, tuple(length * weight for length in stroke.dash))
+
+
+def quality_text(quality: Quality) -> Message:
+    """Label a degraded link: ``+50 ms, 1 % loss``."""
+    latency = msg("+{time}", time=milliseconds_text(quality.latency_us))
+    loss = msg("{share} loss", share=packet_loss_text(quality))
+    return with_commas(latency if quality.latency_us else None, loss if quality.loss_ppm else None)
+
+
+def degraded_texts(name: Message | str, quality: Quality) -> tuple[Message, Message]:
+    """Return the labels of a degraded link, with its name and without."""
+    return with_dot(name, quality_text(quality)), quality_text(quality)
 
 
 def line_marks(curve: Curve, stroke: Stroke) -> tuple[Mark, ...]:

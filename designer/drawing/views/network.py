@@ -16,7 +16,7 @@ from designer.drawing.graphics.ruler import elided
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import legend_item
-from designer.drawing.symbols.link import CORNER, LinkKind, stroke_of
+from designer.drawing.symbols.link import CORNER, LinkKind, quality_text, stroke_of
 from designer.drawing.symbols.pill import LABEL_HEIGHT, label, label_style, label_width
 from designer.drawing.views.frame import HEAD, PADDING, PAPER_WIDTH, Frame, line_entries, rates_text
 from designer.drawing.views.network_site import SitePlan
@@ -187,10 +187,15 @@ class _Layout:
     def _stroke(self, link: _Span) -> Stroke:
         if self._is_dead(link):
             return stroke_of(LinkKind.LAN, Health.DOWN)
+        if link.id in self.frame.condition.qualities:
+            return stroke_of(LinkKind.LAN, Health.DEGRADED)
         return Stroke(link.role or self.plans[link.a].roles.get(next(iter(link.switches), ""), Role.PRIMARY), 2.4)
 
     def _facts(self, link: _Span) -> Message:
-        return msg_in("state of a line", "cut") if self._is_dead(link) else link.rate
+        if self._is_dead(link):
+            return msg_in("state of a line", "cut")
+        quality = self.frame.condition.qualities.get(link.id)
+        return link.rate if quality is None else quality_text(quality)
 
     def _text(self, link: _Span, facts: Message) -> Message:
         lettering, style = self.frame.lettering, label_style(Role.TEXT)

@@ -20,7 +20,7 @@ _COLLECTIONS = ("nodes", "arrays", "fabrics", "sites", "links", "pairs", "writes
 _NESTED = ("witness", "quorum", "moved", "degraded", "replica", "share_host")
 _NOT_PLAIN = {*_COLLECTIONS, *_NESTED, "queued_moves"}
 _REPORTING_FIELDS = frozenset(
-    {"action", "down_by", "held_us", "ran_alone", "took_outdated"}
+    {"action", "down_by", "held_us", "unconverged_since_us", "ran_alone", "took_outdated"}
     | {"at_standby", "awaiting_turn", "switching", "clusters"}
 )
 """The fields of a state's parts that only report, or repeat what the rest says."""

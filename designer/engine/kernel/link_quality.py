@@ -1,11 +1,14 @@
 """Current packet loss and added latency of degraded links, and their effect on witness arbitration."""
 
+from collections.abc import Iterable
+
 from designer.base.units import US_PER_MS
-from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.state import ClusterState
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.infrastructure.topology.links import links_in
-from designer.model.link import ReplicationLink
+from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.resilience.network.link_quality import NO_DEGRADATION, PPM, Quality
 
 
@@ -21,14 +24,24 @@ def with_carrier(link: ReplicationLink, degraded: dict[str, Quality]) -> Quality
     return own if carrier is None else own.plus(degraded.get(carrier, NO_DEGRADATION))
 
 
-def quality_of_link(plan: Plan, state: ClusterState, link: ReplicationLink) -> Quality:
-    """Return the link's quality with that of its working routes: the slowest's latency, and the best one's loss."""
-    degraded, works = qualities(state), links_in(plan.design, plan.down(state)).carrier_works
-    routes = [degraded.get(line.id, NO_DEGRADATION) for line in carriers_of(plan.design, link) if works(line)]
-    if not (plan.design.switches and routes):
+def quality_of_link(design: Design, state: ClusterState, link: ReplicationLink) -> Quality:
+    """Return the link's quality combined with that of the routes that carry it."""
+    degraded = qualities(state)
+    if not degraded:
+        return NO_DEGRADATION
+    routes = carriers_of(design, link)
+    if not design.switches or not any(map(links_in(design, down_of(state)).carrier_works, routes)):
         return with_carrier(link, degraded)
-    carried = Quality(min(route.loss_ppm for route in routes), max(route.latency_us for route in routes))
-    return degraded.get(link.id, NO_DEGRADATION).plus(carried)
+    return degraded.get(link.id, NO_DEGRADATION).plus(quality_of_routes(design, state, routes))
+
+
+def quality_of_routes(design: Design, state: ClusterState, routes: Iterable[NetworkLink]) -> Quality:
+    """Return the quality of traffic that uses all working routes: the slowest's latency, and the best one's loss."""
+    degraded, works = qualities(state), links_in(design, down_of(state)).carrier_works
+    working = [degraded.get(route.id, NO_DEGRADATION) for route in routes if works(route)]
+    if not working:
+        return NO_DEGRADATION
+    return Quality(min(route.loss_ppm for route in working), max(route.latency_us for route in working))
 
 
 def arbitration_us(plan: Plan, state: ClusterState) -> int:

@@ -9,6 +9,7 @@ from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S, mib_per_second
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import VmState
 from designer.infrastructure.topology.down import Down
+from designer.model.design import Design
 from designer.model.node import Node
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 from designer.resilience.network.migration_options import saving_percent
@@ -61,17 +62,17 @@ def _way_between(plan: Plan, down: Down, vm_id: str | None, ends: tuple[str, str
     return path_between(plan.design, down, vm, ends=(plan.nodes[ends[0]], plan.nodes[ends[1]]))
 
 
-def way_bps(plan: Plan, way: MigrationPath, quality: Quality = NO_DEGRADATION) -> int:
+def way_bps(design: Design, way: MigrationPath, quality: Quality = NO_DEGRADATION) -> int:
     """Return the bandwidth that one migration can use on the path, in bit/s, capped by the TCP stream limit."""
-    limit = stream_share_bps(plan, way, quality)
+    limit = stream_share_bps(design, way, quality)
     rate = way.rate_mbit * BPS_PER_MBIT
     return rate if limit is None else min(rate, limit)
 
 
-def stream_share_bps(plan: Plan, way: MigrationPath, quality: Quality) -> int | None:
+def stream_share_bps(design: Design, way: MigrationPath, quality: Quality) -> int | None:
     """Return the gross bandwidth equivalent to one TCP stream's throughput limit; None if there is no limit."""
-    limit = stream_limit_bps(plan.design, way, quality)
-    return None if limit is None else max(1, limit * 100 // plan.design.cluster.migration.efficiency_percent)
+    limit = stream_limit_bps(design, way, quality)
+    return None if limit is None else max(1, limit * 100 // design.cluster.migration.efficiency_percent)
 
 
 def plan_copy(plan: Plan, vm_id: str, assigned_mib: int, rate_mbit: float) -> CopyPlan:

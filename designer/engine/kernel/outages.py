@@ -24,13 +24,17 @@ class OutageKind(StrEnum):
 
 
 class EndedOutage(Struct, frozen=True):
-    """An outage that is over. ``action`` is the index of the action that caused it."""
+    """An outage that is over. ``action`` is the index of the action that caused it.
+
+    If it ``is_unconverged``, it includes the pause of a memory copy that did not converge. Its length is not shown.
+    """
 
     vm: str
     start_us: int
     end_us: int
     kind: OutageKind
     action: int | None = None
+    is_unconverged: bool = False
 
     @property
     def length_us(self) -> int:

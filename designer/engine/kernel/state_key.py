@@ -53,7 +53,7 @@ AGES = frozenset(
 REPORT_ONLY_FIELDS: dict[type, frozenset[str]] = {
     ClusterState: frozenset({"moved"}),
     QuorumState: frozenset({"by_hand"}),
-    VmState: frozenset({"down_since_us", "outage_us", "restarted", "held_us"}),
+    VmState: frozenset({"down_since_us", "outage_us", "restarted", "held_us", "unconverged_since_us"}),
 }
 """Report-only fields, which cannot affect the rest of a run."""
 

@@ -135,6 +135,13 @@ class SentRound(Struct, frozen=True):
         return self.time_us / 1_000_000
 
 
+class LinkChange(Struct, frozen=True):
+    """The states before links have degraded or recovered, and after all that follows from it at once."""
+
+    before: ClusterState
+    after: ClusterState
+
+
 class ActionResult(Struct, frozen=True):
     """What happened from an action's start until the cluster had settled.
 
@@ -188,6 +195,11 @@ class ActionResult(Struct, frozen=True):
     """The VMs that were saved or paused before the action, and run again without a restart."""
     crashed_in_shutdown: tuple[str, ...] = ()
     """Those of ``shut_down`` that failed before their shutdown was over."""
+    live_pause_us: int = 0
+    """The longest of its outages that was the pause of a live migration."""
+    unconverged: tuple[str, ...] = ()
+    """The VMs in whose outage a memory copy did not converge. The result's times are then not shown."""
+    link_change: LinkChange | None = None
 
     @property
     def left_down(self) -> tuple[str, ...]:
@@ -303,7 +315,8 @@ class Timeline:
                     kind = OutageKind.OUTAGE
                 else:
                     kind = OutageKind.PAUSE
-                outages.append(EndedOutage(vm_id, start_us, step.time_us, kind, action))
+                is_unconverged = before.vm(vm_id).is_unconverged
+                outages.append(EndedOutage(vm_id, start_us, step.time_us, kind, action, is_unconverged))
                 booted.discard(vm_id)
             before = step.state
         return tuple(outages)
@@ -311,6 +324,18 @@ class Timeline:
     def ended(self, kind: OutageKind) -> list[EndedOutage]:
         """Return the outages of this kind that are over."""
         return [outage for outage in self.ended_outages if outage.kind is kind]
+
+    @cached_property
+    def unconverged(self) -> tuple[str, ...]:
+        """The VMs whose memory copy has not converged in some migration, so that their downtime is unknown."""
+        return tuple(vm.id for vm in self.end.vms if vm.unconverged_since_us is not None)
+
+    def has_unconverged_pause(self, start_us: int, end_us: int) -> bool:
+        """Whether this time overlaps an outage that is over, and whose length cannot be estimated."""
+        if not self.unconverged:
+            return False
+        unknown = (outage for outage in self.ended_outages if outage.is_unconverged)
+        return any(outage.start_us < end_us and start_us < outage.end_us for outage in unknown)
 
     @cached_property
     def dropped_sessions(self) -> tuple[str, ...]:

@@ -79,6 +79,8 @@ def _fault_title(design: Design, action: Action) -> Message:
         if kinds == {LossKind.PAIR}:
             return msg("Suspend the replication of {volumes}", volumes=_pairs_text(design, losses))
         what = describe(design, instants)
+        if all(loss.quality is not None for loss in losses):
+            return msg("Degraded: {what}", what=what)
         return what if kinds == {LossKind.RACE} else msg("Failure: {what}", what=what)
     return _repair_title(design, without_race(instants))
 

@@ -7,9 +7,9 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.group import explain_stop
 
 
-def explain_fault(what: Message) -> Narration:
+def explain_fault(what: Message, *, is_degradation: bool = False) -> Narration:
     return Narration(
-        msg("Failure: {what}", what=what),
+        msg("Degraded: {what}", what=what) if is_degradation else msg("Failure: {what}", what=what),
         msg("Specified by the scenario."),
         msg("Everything would continue as before."),
         "–",

@@ -270,6 +270,16 @@ def explain_boot(vm: str, node: str, *, is_vm: bool = True) -> Narration:
     return Narration(what, why, otherwise, "docs/model/migration.md, docs/model/timings.md", StepKind.VM_BOOTING)
 
 
+def explain_running_after_unconverged(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} is running on {node} after a downtime that cannot be estimated", vm=vm, node=node),
+        msg("The memory copy did not converge, and no such migration has been measured."),
+        msg("A shorter blackout would have been transparent to clients."),
+        "docs/model/migration.md",
+        StepKind.VM_RUNNING,
+    )
+
+
 def explain_running(vm: str, node: str, outage_us: int, *, kept_us: int | None = None) -> Narration:
     """Explain that a VM is running again. ``kept_us`` is the TCP tolerance, or None if the guest booted."""
     time = seconds_text(outage_us / 1_000_000)

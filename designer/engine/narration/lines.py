@@ -10,11 +10,13 @@ from enum import StrEnum
 from msgspec import Struct
 from msgspec.structs import replace
 
-from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolons
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences, with_full_stop, with_semicolons
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title, started_vms
+from designer.engine.narration.link_costs import costs_of_change, end_of_slowdown
 from designer.engine.narration.names import vms_text
+from designer.engine.narration.slow_migration import SESSIONS_DROP, unconverged_clause
 from designer.model.design import Design
 from designer.model.scenario import RECOVERIES, Action, ActionKind
 from designer.model.workload import VirtualMachine
@@ -66,6 +68,7 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
     if result.refusal is not None:
         return msg("Refused: {reason}", reason=result.refusal)
     fact = _interruption_fact(design, result) or _moves_fact(design, result) or _pause_fact(design, result)
+    fact = _with_slowness(design, result, fact)
     if planned := planned_off_fact(design, result):
         fact = with_semicolons(fact, planned)
     if cut_short := cut_short_fact(result):
@@ -83,6 +86,33 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
     if result.busy_us >= US_PER_MIN and result.action.kind is not ActionKind.FAIL:
         return msg("No interruption; takes {time}", time=duration_text(result.busy_us))
     return msg("No interruption")
+
+
+def _with_slowness(design: Design, result: ActionResult, fact: Message | None) -> Message | None:
+    """Add to a fact what a slow migration has cost, and put the gravest effect of a degraded link before it."""
+    if result.unconverged:
+        clause = unconverged_clause(design, result.unconverged)
+        fact = capitalised(clause) if fact is None else with_semicolons(fact, clause)
+    if drops_sessions(design, result):
+        fact = with_semicolons(fact, SESSIONS_DROP)
+    if effects := link_effects(design, result):
+        return effects[0] if fact is None else sentences(with_full_stop(effects[0]), fact)
+    return fact
+
+
+def link_effects(design: Design, result: ActionResult) -> list[Message]:
+    """Return a clause for each cost of the links that the action has degraded, and one for those that it has mended."""
+    if result.link_change is None:
+        return []
+    effects = [cost.effect for cost in costs_of_change(design, result.link_change)]
+    if end := end_of_slowdown(design, result.link_change):
+        effects.append(end)
+    return effects
+
+
+def drops_sessions(design: Design, result: ActionResult) -> bool:
+    """Whether a live migration has paused its VM for longer than TCP sessions survive."""
+    return result.live_pause_us > design.cluster.migration.tcp_tolerance_ms * US_PER_MS
 
 
 def cut_short_fact(result: ActionResult) -> Message | None:
@@ -120,14 +150,14 @@ def planned_off_fact(design: Design, result: ActionResult) -> Message | None:
 
 def other_vms_pause(result: ActionResult) -> Message | None:
     """Return a clause about the VMs that only paused while others restarted, or None if there are none."""
-    if not (result.restarted and result.vm_pause_us):
+    if result.unconverged or not (result.restarted and result.vm_pause_us):
         return None
     return msg("other VMs pause for up to {time}", time=duration_text(result.vm_pause_us))
 
 
 def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
     """Return a clause about what is down, did not move or restarted, in that order; None if nothing did."""
-    has_restarts = bool(result.protected_restarts and result.restart_outage_us)
+    has_restarts = bool(result.protected_restarts and result.restart_outage_us) and not result.unconverged
     if result.reported_down:
         down = msg("Down: {what}", what=vms_text(design, result.reported_down))
         are_others_back = has_restarts and set(result.vms_down).isdisjoint(result.protected_restarts)
@@ -159,6 +189,8 @@ def _moves_fact(design: Design, result: ActionResult) -> Message | None:
     if not result.moved:
         return None
     what = _vms_or_volumes_text(design, result.moved)
+    if result.unconverged:
+        return msg("Moved {what}", what=what)
     if result.is_cut_short:  # its time is that of the interruption, and the moves may have ended earlier
         moved = msg("Moved {what}", what=what)
     else:
@@ -184,6 +216,8 @@ def _vms_or_volumes_text(design: Design, ids: Sequence[str]) -> Message | str:
 
 
 def _pause_fact(design: Design, result: ActionResult) -> Message | None:
+    if result.unconverged:
+        return None
     if result.io_pause_us > result.protected_outage_us:
         return msg("I/O pauses for {time}", time=duration_text(result.io_pause_us))
     return capitalised(stop_fact(design, result)) if result.protected_outage_us else None
@@ -263,6 +297,8 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         continued=_unique(key for result in results for key in result.continued),
         vm_pause_us=max(result.vm_pause_us for result in results),
         back_from_planned_off=_unique(key for result in results for key in result.back_from_planned_off),
+        live_pause_us=max(result.live_pause_us for result in results),
+        unconverged=_unique(key for result in results for key in result.unconverged),
         planned_off_us=max(result.planned_off_us for result in results),
         protected_outage_us=max(result.protected_outage_us for result in results),
         lost_us=None if None in losses_us else max(lost_us or 0 for lost_us in losses_us),

@@ -7,13 +7,16 @@ from designer.base.units import duration_text
 from designer.engine.kernel.timeline import ActionResult, RunOutcome
 from designer.engine.narration.lines import (
     cut_short_fact,
+    drops_sessions,
     had_nothing_to_move,
     is_only_pause,
+    link_effects,
     other_vms_pause,
     planned_off_fact,
 )
 from designer.engine.narration.names import first_names, vms_text, volumes_text
 from designer.engine.narration.replica import lost_text
+from designer.engine.narration.slow_migration import SESSIONS_DROP, unconverged_text
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.scenario import ActionKind
@@ -25,6 +28,7 @@ def result_text(design: Design, result: ActionResult) -> Message:
     if result.refusal is not None:
         return msg("Refused: {reason}.", reason=result.refusal)
     return sentences(
+        *map(with_full_stop, link_effects(design, result)),
         _time_taken(result),
         *_moves(design, result),
         *_not_moved(design, result),
@@ -35,6 +39,11 @@ def result_text(design: Design, result: ActionResult) -> Message:
 
 
 def _time_taken(result: ActionResult) -> Message | None:
+    if result.unconverged and not result.is_cut_short:
+        return None  # most of it would be the pause
+    is_only_degradation = result.action.kind is ActionKind.FAIL and result.link_change and not result.outage_us
+    if is_only_degradation:
+        return None  # what it waits for is the work of other actions
     if result.action.kind is ActionKind.FAIL and result.end_us > result.start_us:
         return msg("Settled after {time}.", time=duration_text(result.end_us - result.start_us))
     if cut_short := cut_short_fact(result):
@@ -80,15 +89,25 @@ def _restarts(design: Design, result: ActionResult) -> Message | None:
     return msg("Restarted: {what}.", what=what)
 
 
-def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
-    time = duration_text(result.protected_outage_us)
+def _longest_interruption(design: Design, result: ActionResult) -> Message | None:
     if result.reported_down:
         # The time is left out: an outage that goes on is only as long as the action happens to be.
-        yield msg("Down: {names}.", names=first_names(design, result.reported_down))
-    elif result.protected_outage_us and is_only_pause(design, result):
-        yield msg("Longest pause: {time}.", time=time)
-    elif result.protected_outage_us:
-        yield msg("Longest outage: {time}.", time=time)
+        return msg("Down: {names}.", names=first_names(design, result.reported_down))
+    if result.unconverged:
+        return unconverged_text(design, result.unconverged)
+    if not result.protected_outage_us:
+        return None
+    time = duration_text(result.protected_outage_us)
+    if is_only_pause(design, result):
+        return msg("Longest pause: {time}.", time=time)
+    return msg("Longest outage: {time}.", time=time)
+
+
+def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
+    if longest := _longest_interruption(design, result):
+        yield longest
+    if drops_sessions(design, result):
+        yield sentence_of(SESSIONS_DROP)
     if pause := other_vms_pause(result):
         yield sentence_of(pause)
     if result.io_pause_us > result.protected_outage_us:

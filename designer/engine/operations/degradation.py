@@ -156,7 +156,7 @@ def _evaluate_heartbeats(context: EventContext, link: NetworkLink, quality: Qual
 
 def _evaluate_mirrors(context: EventContext, link: ReplicationLink) -> None:
     """Fracture the mirrors on a link whose RTT exceeds the product's limit or whose packet loss is too high."""
-    quality, link = quality_of_link(context.plan, context.state, link), as_carried(context.plan.design, link)
+    quality, link = quality_of_link(context.plan.design, context.state, link), as_carried(context.plan.design, link)
     ends = {link.a, link.b}
     pairs = [
         pair

@@ -140,7 +140,7 @@ def _record_fault(context: EventContext, loss: Loss) -> None:
     if loss.kind is LossKind.RACE:
         _record_race(context, loss.id, begins=True)
         return
-    narration = explain_fault(describe(context.plan.design, ((loss,),)))
+    narration = explain_fault(describe(context.plan.design, ((loss,),)), is_degradation=loss.quality is not None)
     after = "down" if loss.quality is None else "degraded"
     context.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
 

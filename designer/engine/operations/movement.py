@@ -305,7 +305,9 @@ def _unshared_bps(context: EventContext, vm_id: str, source: str, target: str) -
     way = migration_way(context.plan, context.down, vm_id, source=source, target=target)
     if way is None:
         return 0
-    return way_bps(context.plan, way, quality_of(qualities(context.state), None if way.line is None else way.line.id))
+    return way_bps(
+        context.plan.design, way, quality_of(qualities(context.state), None if way.line is None else way.line.id)
+    )
 
 
 def why_not_moved(context: EventContext, vm_id: str, target: str, kind: ProcedureKind) -> Message | None:

@@ -419,6 +419,7 @@ def _hold_off(context: EventContext, vm_id: str) -> None:
 def _take_over(context: EventContext, old: VmState) -> None:
     """Let a replica run in the place of the ``old`` copy. What befell it when it last ran here is forgotten."""
     replica = VmState(old.id, context.vm(old.id).node, VmCondition.OFF, 0, restarted=old.restarted)
+    replica = replace(replica, unconverged_since_us=old.unconverged_since_us)
     context.put_vm(replace(replica, down_since_us=old.down_since_us, down_by=old.down_by, outage_us=old.outage_us))
     if (group := context.group(old.id)) is not None:
         context.put_group(GroupState(group.id, group.vm, group.owner, group.resources))

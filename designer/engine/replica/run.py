@@ -276,7 +276,8 @@ class TwoClusters:
             elif not fails and loss.id in run.qualities:
                 run.qualities[loss.id] = run.qualities[loss.id].restored(loss.quality)
             if not any(loss in its for its in own.values()):
-                words = (explain_fault if fails else explain_repair)(describe(run.design, ((loss,),)))
+                what = describe(run.design, ((loss,),))
+                words = explain_fault(what, is_degradation=loss.quality is not None) if fails else explain_repair(what)
                 failed = "down" if loss.quality is None else "degraded"
                 run.narrate(words, Phase.DETECT, subject=loss.element or loss.kind.value, failed=failed)
         for side, its in own.items():

@@ -11,9 +11,9 @@ from copy import replace
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.engine.kernel.outages import OutageStart, outages_ending
-from designer.engine.kernel.state import ON_A_NODE, ClusterState, Moved, Phase, VmCondition, VmState
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, Moved, Phase, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
+from designer.engine.kernel.timeline import ActionResult, LinkChange, RunOutcome, Step
 from designer.engine.kernel.tracking.differences import changed_places
 from designer.engine.sequence.clock import ActionClock, broken_off
 from designer.engine.sequence.counterfactuals import Counterfactuals, Replay
@@ -58,7 +58,9 @@ class _Tally:
         self.reasons: dict[str, Message] = {}
         self.booted: dict[str, None] = {}
         self.booting: set[str] = set()
-        self.restart_outage_us = self.io_pause_us = 0
+        self.restart_outage_us = self.io_pause_us = self.live_pause_us = 0
+        self.unconverged: dict[str, None] = {}
+        self.link_change: LinkChange | None = None
         self.losses_us: Counter[str] = Counter()
         self.has_unbounded_loss = False
         self.clock = ActionClock(span.start_us)
@@ -78,6 +80,24 @@ class _Tally:
             (self.clock.note_success if has_arrived else self.clock.note_activity)(end_us)
         outages_us = self.planned_outages_us if is_planned else self.outages_us
         outages_us[vm_id] = max(end_us - start_us, outages_us.get(vm_id, 0))
+
+    def note_migration_pause(self, before: ClusterState, vm_id: str, length_us: int) -> None:
+        """Note the part that a live migration has in a VM's outage, which ends after the state ``before``."""
+        vm = before.vm(vm_id)
+        if vm.is_unconverged:
+            self.unconverged[vm_id] = None
+        move = before.procedure_of(vm_id) if vm.condition is VmCondition.PAUSED else None
+        if move is not None and move.kind is ProcedureKind.LIVE:
+            self.live_pause_us = max(self.live_pause_us, length_us)
+
+    def _note_link_change(self, before: ClusterState, step: Step) -> None:
+        """Keep the states around a change of the links' quality. Its consequences take the rest of the instant."""
+        if step.time_us != self.span.start_us:
+            return
+        if self.link_change is not None:
+            self.link_change = LinkChange(self.link_change.before, step.state)
+        elif step.state.degraded != before.degraded:
+            self.link_change = LinkChange(before, step.state)
 
     def note_move(self, moved: Moved, step: Step, reason: Message) -> None:
         """Note that a move which the action asked for ends with this step, which can be another action's."""
@@ -110,6 +130,7 @@ class _Tally:
             self.moves[step.subject] = RunOutcome.REFUSED
         if step.kind is StepKind.VOLUME_OWNER_CHANGED and not is_single_move:
             self.moves[step.subject] = RunOutcome.COMPLETED
+        self._note_link_change(before, step)
         if step.pauses_io:
             self.io_pause_us = max(self.io_pause_us, step.duration_us)
         has_same_counters = step.state.writes is before.writes and step.state.replica is before.replica
@@ -162,6 +183,9 @@ class _Tally:
             own_down=tuple(vm.id for vm in own_down),
             continued=tuple(vm.id for vm in self._without_restart if vm.down_since_us is not None),
             crashed_in_shutdown=tuple(vm.id for vm in down.values() if vm.has_crashed_in_shutdown),
+            live_pause_us=self.live_pause_us,
+            unconverged=tuple(self.unconverged),
+            link_change=self.link_change,
         )
 
     def _cut_short_us(self, *, has_left_something: bool) -> int | None:
@@ -274,6 +298,7 @@ class _OpenActions:
             booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
             for tally in (*self._reporting(vm_id, cause, step.action), *booting):
                 tally.note_outage(vm_id, start_us, step.time_us)
+                tally.note_migration_pause(before, vm_id, step.time_us - start_us)
             self._crashed_by.pop(vm_id, None)
 
     def _note_crashes(self, before: ClusterState, step: Step) -> None:

@@ -22,6 +22,7 @@ from designer.engine.narration.actions import action_title
 from designer.engine.narration.lines import lines_of
 from designer.engine.narration.names import Names, nodes_text, vms_text
 from designer.engine.narration.replica import lost_text, replica_warnings
+from designer.engine.narration.slow_migration import unconverged_text
 from designer.engine.status.facts import FactKind, FactReader, ReplicaGap, StateFact
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
@@ -228,6 +229,8 @@ def _longest_interruption(design: Design, timeline: Timeline, *, with_cause: boo
 
     Return None if an outage that still lasts is longer.
     """
+    if timeline.unconverged:
+        return _with_unknown_downtime(design, timeline)
     outage = max(timeline.ended(OutageKind.OUTAGE), key=lambda outage: outage.length_us, default=None)
     if lasting := _left_down(timeline):
         if outage is None or outage.length_us <= timeline.total_us - (lasting[0].down_since_us or 0):
@@ -247,6 +250,15 @@ def _longest_interruption(design: Design, timeline: Timeline, *, with_cause: boo
         longest = msg("Apart from the backup tiers, the longest downtime was {time}.", time=time)
     cause = _cause_title(design, timeline, outage.action) if with_cause else None
     return sentences(longest, cause and msg("It began with “{action}”.", action=cause))
+
+
+def _with_unknown_downtime(design: Design, timeline: Timeline) -> Message:
+    """Name the VMs whose memory copy has not converged, and give the longest of the other outages."""
+    unknown = unconverged_text(design, timeline.unconverged)
+    known_us = [outage.length_us for outage in timeline.ended(OutageKind.OUTAGE) if not outage.is_unconverged]
+    if not known_us:
+        return unknown
+    return sentences(unknown, msg("Another outage lasted {time}.", time=duration_text(max(known_us))))
 
 
 def _longest_pause(design: Design, timeline: Timeline) -> Message | None:

@@ -75,6 +75,7 @@ class FactKind(Enum):
     AWAY = auto()  # a VM on another node than in the design
     REDIRECTED = auto()  # a VM; the node that carries its disk I/O
     MOVE = auto()  # a VM; its MoveInProgress
+    UNCONVERGED = auto()  # a VM in an outage in which its memory copy has not converged
     VOLUME_MOVE = auto()  # a volume; the procedure's serial number
 
 
@@ -265,6 +266,8 @@ def _of_vm(vm: VmState, status: GuestStatus, home: str) -> Iterator[StateFact]:
     if status is not GuestStatus.RUNNING:
         yield StateFact(FactKind.GUEST, vm.id, status)
         yield StateFact(FactKind.OUTAGE, vm.id)
+        if vm.is_unconverged:
+            yield StateFact(FactKind.UNCONVERGED, vm.id)
     if status is GuestStatus.DOWN and vm.waits_for not in {None, Waiting.HOST_OFF}:
         yield StateFact(FactKind.BLOCKED, vm.id, vm.waits_for)
     if vm.has_crashed_in_shutdown:

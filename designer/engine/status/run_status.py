@@ -19,6 +19,7 @@ from designer.engine.kernel.state import (
     ProcedureKind,
     VmCondition,
 )
+from designer.engine.narration.link_costs import disk_delays
 from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
 from designer.engine.narration.replica import backlog_text
 from designer.engine.status.facts import FactKind, FactReader, LostChanges, ReplicaGap, StateFact, replica_backlog_mb
@@ -183,6 +184,7 @@ class _StateFacts:
             yield msg_n("{parts} is switched off.", "{parts} are switched off.", len(off), parts=names)
         if degraded := self._parts(FactKind.DEGRADED):
             yield msg("Degraded: {parts}.", parts=parts_text(design, degraded, whole))
+            yield from map(with_full_stop, disk_delays(design, self._state))
 
     def _is_witness_down_with_host(self) -> bool:
         witness = self._state.witness

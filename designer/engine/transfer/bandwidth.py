@@ -21,6 +21,7 @@ from designer.base.memoize import memoize
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, rate_text
 from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.convergence import mark_if_unconverged
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.events import Advance
 from designer.engine.kernel.link_quality import qualities, quality_of_link
@@ -186,7 +187,7 @@ def _migration_route(
         for name, bundle in bundles_of(plan.design, down, plan.design.replication_links).items():
             if len(bundle) > 1 and way.line in bundle:
                 parts[name] = total_bps(bundle)
-    return parts, stream_share_bps(plan, way, quality)
+    return parts, stream_share_bps(plan.design, way, quality)
 
 
 def _copy_flow(  # noqa: PLR0917 - all inputs of the path
@@ -213,7 +214,8 @@ def _resyncing_pairs(state: ClusterState) -> tuple[str, ...]:
 def _lossy_bps(plan: Plan, state: ClusterState, lines: Iterable[ReplicationLink]) -> int | None:
     """Return the total bit/s of the links under packet loss, or None if none of them loses packets."""
     rates = [
-        (line.rate_mbit * BPS_PER_MBIT, copy_stream_bps(line, quality_of_link(plan, state, line))) for line in lines
+        (line.rate_mbit * BPS_PER_MBIT, copy_stream_bps(line, quality_of_link(plan.design, state, line)))
+        for line in lines
     ]
     if all(limit is None for _, limit in rates):
         return None
@@ -278,6 +280,8 @@ def _reschedule(context: EventContext, procedure: Procedure, rate_bps: int, *, s
         return
     context.put_procedure(changed)
     now = changed.stages[changed.index]
+    if now.act is Act.PAUSE:
+        mark_if_unconverged(context, changed, now.volume_kib)
     context.call(Advance(changed.serial, changed.index), PRIORITY_OF[changed.kind], now.duration_us)
     left = changed.left_kib if changed.kind is ProcedureKind.RESYNC else now.volume_kib
     narration = explain_bandwidth_share(

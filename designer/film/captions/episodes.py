@@ -125,6 +125,10 @@ class Episodes:
         since_us = self.state(outage.end - 1).vm(outage.subject).down_since_us
         return self.length_us(outage) if since_us is None else self.end_us(outage) - since_us
 
+    def is_unconverged(self, episode: Episode) -> bool:
+        """Whether a VM's move or outage includes a memory copy that did not converge, so that its length is unknown."""
+        return any(self.during(episode, FactKind.UNCONVERGED, episode.subject))
+
     def of(self, kind: FactKind, subject: str) -> list[Episode]:
         return self._by_subject.get((kind, subject), [])
 

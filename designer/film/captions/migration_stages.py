@@ -97,6 +97,10 @@ def _stage_of(episodes: Episodes, move: Episode, index: int) -> MigrationStage |
         return MigrationStage.SWAP if has_swapped else None
     if step.phase is Phase.ROLE_CHANGE and step.kind is StepKind.RESOURCE_GOING_ONLINE:
         return None  # it begins the swap
+    if step.kind is StepKind.BANDWIDTH_CHANGED and step.subject == move.subject:
+        # The stage goes on at another bandwidth, so it ends only with this step.
+        earlier = (_stage_of(episodes, move, before) for before in range(index - 1, move.first, -1))
+        return next(filter(None, earlier), None) if step.phase in {Phase.MEMORY, Phase.STOP_AND_COPY} else None
     return _STAGES.get(step.kind) if step.subject == move.subject else None
 
 
@@ -126,7 +130,7 @@ def stage_caption(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
     if variant.stage is MigrationStage.RESUME:
         outage = episodes.ended_at(FactKind.OUTAGE, move.subject, step.time_us)
         length = None
-        if outage is not None:
+        if outage is not None and not episodes.is_unconverged(outage):
             length = msg("It was unavailable for {time}.", time=duration_text(episodes.outage_us(outage)))
         title = msg("{vm} runs again, now on {node}", vm=vm, node=target)
         return Caption(title, length, label=msg("Resume on {node}", node=target))

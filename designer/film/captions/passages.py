@@ -94,12 +94,14 @@ def _recorded_reason(episodes: Episodes, remark: Remark) -> Message | None:
 def _as_stage(episodes: Episodes, passage: Passage, label: Message, since_us: int) -> Passage:
     """Return the passage of a migration's stage, which lasts until its last step is done.
 
-    Its longest step gives the reason.
+    Its longest step gives the reason. A stage has no time if it is in a pause that cannot be estimated.
     """
     steps = [episodes.step(index) for index in passage.indices]
     end_us = episodes.next_us(passage.indices[-1]) if steps[-1].duration_us else passage.time_us
     longest = max((step for step in steps if step.phase is steps[-1].phase), key=lambda step: step.duration_us)
-    return replace(passage, time_us=end_us, why=longest.why, label=label, duration_us=end_us - since_us)
+    is_unknown = any(step.state.vm(passage.lead.subject).is_unconverged for step in steps)
+    duration_us = 0 if is_unknown else end_us - since_us
+    return replace(passage, time_us=end_us, why=longest.why, label=label, duration_us=duration_us)
 
 
 def _is_wait_under_way(episodes: Episodes, remark: Remark, start: int) -> bool:

@@ -15,6 +15,7 @@ from designer.engine.narration.lines import ScenarioLine
 from designer.engine.status.facts import FactKind, LostChanges, MoveInProgress
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.guest_remarks import guest_remarks
+from designer.film.captions.slow_links import slow_link_remarks, without_unknown_time
 from designer.film.captions.topics import Remark, Topic
 from designer.film.captions.vote_counts import heartbeat_remark, is_count_noteworthy
 from designer.model.array import PairState
@@ -44,7 +45,6 @@ _AT_END_IF_NARRATED = {
 }
 _BACK_IN_SERVICE = {
     FactKind.FAILED: Topic.REPAIRED,
-    FactKind.DEGRADED: Topic.REPAIRED,
     FactKind.SWITCHED_OFF: Topic.SWITCHED_ON,
 }
 _PROMOTIONS = frozenset({StepKind.MANUAL_PROMOTION, StepKind.COPY_PROMOTED})
@@ -107,6 +107,8 @@ def remarks_on(episodes: Episodes, lines: Sequence[ScenarioLine], stages: Sequen
     remarks += _under_way(episodes)
     if stages:
         remarks = [remark for remark in remarks if not _is_covered_by_stage(remark, stages)]
+    remarks = [without_unknown_time(episodes, remark) for remark in remarks]
+    remarks += slow_link_remarks(episodes)
     remarks += _on_gaps(episodes, lines)
     return [*remarks, *_on_silent_lines(episodes, lines, remarks)]
 
@@ -266,6 +268,8 @@ def _topic_of_step(episodes: Episodes, index: int, step: Step) -> Topic | None:
     if kind is StepKind.VOLUME_OWNER_CHANGED:
         has_switched = episodes.ended_at(FactKind.WRITABLE, step.subject, step.time_us) is not None
         return None if has_switched else Topic.VOLUME_OWNER
+    if kind is StepKind.FAULT and step.after == "degraded":
+        return None  # its remark says what the degraded link costs
     if kind is StepKind.REPLICATION_REVERSED:
         return Topic.REPLICATION_REVERSED if step.phase is Phase.REPLICATION else None
     return _OF_STEPS.get(kind)

@@ -15,11 +15,14 @@ class Topic(Enum):
     """A step that is narrated in its own words, such as a refusal or a change of a vote."""
     FAILURE = auto()
     REPAIRED = auto()
+    LINK_DEGRADED = auto()
+    LINK_RESTORED = auto()
     SWITCHED_OFF = auto()
     SWITCHED_ON = auto()
     NODE_PAUSED = auto()
     NODE_RESUMED = auto()
     MIGRATION_STAGE = auto()
+    UNCONVERGED = auto()
     HEARTBEATS_MISSED = auto()
     HEARTBEATS_BACK = auto()
     VOTE_COUNT = auto()
@@ -53,6 +56,7 @@ class Topic(Enum):
     VOLUME_SWITCH = auto()
     VOLUME_OWNER = auto()
     LIVE_MIGRATED = auto()
+    MIGRATED_UNCONVERGED = auto()
     MOVED = auto()
     REDIRECTED = auto()
     DIRECT = auto()
@@ -66,6 +70,8 @@ class Topic(Enum):
     AWAITING_CLIENTS = auto()
     RUNNING_AGAIN = auto()
     CONTINUING = auto()
+    BACK_AFTER_UNCONVERGED = auto()
+    SESSIONS_DROPPED = auto()
     RESYNC_REQUESTED = auto()
     COPIES_CURRENT = auto()
     POOL_REPAIRED = auto()
@@ -95,6 +101,8 @@ AT_ONCE = frozenset(
         Topic.RECORDED,
         Topic.FAILURE,
         Topic.REPAIRED,
+        Topic.LINK_DEGRADED,
+        Topic.LINK_RESTORED,
         Topic.SWITCHED_OFF,
         Topic.HEARTBEATS_MISSED,
         Topic.DOWN_WITH_NODE,
@@ -153,6 +161,7 @@ class FilmPhase(StrEnum):
     """The phases of the timeline that are not the engine's. The values differ from those of ``Phase``."""
 
     FAILURE = "failure"
+    DEGRADATION = "degradation"
     REPAIR = "repair"
     POWER_OFF = "power-off"
     POWER_ON = "power-on"
@@ -171,6 +180,8 @@ class FilmPhase(StrEnum):
 PHASES: dict[Topic, FilmPhase] = {
     Topic.FAILURE: FilmPhase.FAILURE,
     Topic.REPAIRED: FilmPhase.REPAIR,
+    Topic.LINK_DEGRADED: FilmPhase.DEGRADATION,
+    Topic.LINK_RESTORED: FilmPhase.REPAIR,
     Topic.SWITCHED_OFF: FilmPhase.POWER_OFF,
     Topic.SWITCHED_ON: FilmPhase.POWER_ON,
     Topic.HEARTBEATS_MISSED: FilmPhase.DETECTION,
@@ -198,6 +209,8 @@ IN_PHASES_OF_THE_ENGINE = frozenset(
         Topic.NODE_PAUSED,
         Topic.NODE_RESUMED,
         Topic.LIVE_MIGRATED,
+        Topic.UNCONVERGED,
+        Topic.MIGRATED_UNCONVERGED,
         Topic.MOVED,
         Topic.MOVING,
         Topic.VOLUME_SWITCH,

@@ -28,6 +28,7 @@ from designer.film.captions.caption import Caption, range_text
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.migration_stages import stage_caption
 from designer.film.captions.remarks import added_loss_us
+from designer.film.captions.slow_links import SLOW_LINK_WORDINGS
 from designer.film.captions.topics import RULES, RULES_FOR_VMS, Remark, Topic
 from designer.film.captions.vote_counts import heartbeats_missed, vote_count
 from designer.infrastructure.two_clusters.clusters import clusters_of
@@ -425,6 +426,7 @@ _WORDINGS: dict[Topic, _Wording] = {
     **_from_table(_of_unfinished_moves, _OF_UNFINISHED_MOVES),
     **_from_table(_of_outages, _OF_OUTAGES),
     **_from_table(_of_arrivals, _OF_ARRIVALS),
+    **SLOW_LINK_WORDINGS,
     Topic.RECORDED: _recorded,
     Topic.FAILURE: _failure,
     Topic.REPAIRED: _repaired,

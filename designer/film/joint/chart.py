@@ -182,7 +182,8 @@ class RunningChart:
         taken: list[tuple[float, float]] = []
         for outage in sorted(outages, key=lambda outage: (-outage.left_count, -outage.vm_count * outage.longest_us)):
             begins, ends = (self._point(strip, outage.turns_us[place], 0).x for place in (0, -1))
-            briefly = () if outage.left_count or not outage.longest_us else (duration_text(outage.longest_us),)
+            has_length = outage.longest_us and not outage.left_count and not outage.is_unconverged
+            briefly = (duration_text(outage.longest_us),) if has_length else ()
             for text in (_outage_text(outage), *briefly):
                 width = min(self._lettering.width(text, _RESULT) + 1, strip.width)
                 left = min(max((begins + ends - width) / 2, strip.x + 4), self._rect.right - width)
@@ -233,6 +234,8 @@ def _is_free(left: float, right: float, taken: Sequence[tuple[float, float]]) ->
 
 def _outage_text(outage: Outage) -> Message:
     """Lead with the VMs that should run, and then name those that are off as their tier plans."""
+    if outage.is_unconverged and not outage.left_count:
+        return msg("The memory copy does not converge")
     if not outage.planned_off_count:
         return _missing_text(outage)
     planned = counted(outage.planned_off_count, roles=False)

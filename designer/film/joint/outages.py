@@ -39,6 +39,8 @@ class Outage(Struct, frozen=True):
     left_count: int
     planned_off_count: int = 0
     planned_off_us: int = 0
+    is_unconverged: bool = False
+    """Whether a memory copy did not converge in it, so that ``longest_us`` is not shown."""
 
 
 def outages_of(course: VariantCourse) -> Iterator[Outage]:
@@ -75,6 +77,7 @@ def outages_of(course: VariantCourse) -> Iterator[Outage]:
             left_count=max(0, missing_count - still_planned_count),
             planned_off_count=len(planned_off),
             planned_off_us=max((result.planned_off_us for result in during), default=0),
+            is_unconverged=any(result.unconverged for result in during),
         )
 
 

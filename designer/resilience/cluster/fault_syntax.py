@@ -538,8 +538,13 @@ def _loss_in_sentence(design: Design, loss: Loss) -> Message:
     return _loss_text(design, loss)
 
 
+def packet_loss_text(quality: Quality) -> Message:
+    """Give a link's packet loss as a percentage."""
+    return msg("{value}\u00a0%", value=Decimal(quality.loss_ppm / _PPM_PER_PERCENT, 4, keep_zeros=False))
+
+
 def _degraded_text(line: Message, quality: Quality) -> Message:
-    lost = msg("{value}\u00a0%", value=Decimal(quality.loss_ppm / _PPM_PER_PERCENT, 4, keep_zeros=False))
+    lost = packet_loss_text(quality)
     slow = milliseconds_text(quality.latency_us)
     if not quality.latency_us:
         return msg("{line} with {loss} packet loss", line=line, loss=lost)

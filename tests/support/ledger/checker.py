@@ -15,6 +15,7 @@ from tests.support.ledger.checks import (  # noqa: F401 - they register their ch
     quoted,
     reasons,
     results,
+    slow_links,
     status,
     storage,
 )

@@ -177,8 +177,8 @@ def is_title_of(design: Design, title: Message, action: Action) -> bool:
     """Whether the title names this action: its kind, and no element that the action does not have."""
     if title.text == "“{name}”":
         return is_title_of(design, title.params[0][1], action)
-    if title.text in {"Failure: {what}", "Repair: {what}"}:
-        kind = "fail" if title.text.startswith("Failure") else "repair"
+    if title.text in {"Failure: {what}", "Degraded: {what}", "Repair: {what}"}:
+        kind = "repair" if title.text.startswith("Repair") else "fail"
         return action.kind == kind and set(parts_named(design, title.params[0][1])) == targets_of(action)
     if title.text not in ACTION_TITLES:
         raise UntrueError(f"no check knows the action “{title.text}”")

@@ -180,8 +180,21 @@ def _lines_beyond_the_menus(simulation: Simulation, chance: Random) -> list[str]
     if design.witness is not None and design.replica is None:
         lines.append(f"move-witness {design.witness.id if simulation.state.temporary_share else node.site}")
     if design.network_links:
-        lines.append(f"fail link:{chance.choice(design.network_links).id}~loss={chance.choice((2, 60))}")
+        lines += _degradations(simulation, chance)
     return chance.choice(lines).split("; ")
+
+
+def _degradations(simulation: Simulation, chance: Random) -> list[str]:
+    """Return a link that degrades: by itself, until its repair, before a migration, and during one."""
+    design = simulation.design
+    link = chance.choice((*design.network_links, *design.replication_links)).id
+    quality = chance.choice(("loss=0.1", "loss=2", "loss=60", "latency=3", "latency=50", "loss=2,latency=50"))
+    lines = [f"fail link:{link}~{quality}", f"fail link:{link}~{quality}; wait 60; repair link:{link}"]
+    if design.replica is None:
+        slow_lan = f"fail link:{design.network_links[0].id}~{chance.choice(('loss=2', 'loss=2,latency=50'))}"
+        migration = f"migrate {chance.choice(design.vms).id} {design.nodes[-1].id}"
+        lines += [f"{slow_lan}; {migration}", f"{migration}; {slow_lan}@{chance.choice((1, 5, 30))}"]
+    return lines
 
 
 def _menu(simulation: Simulation, state: ClusterState) -> Iterator[Action]:

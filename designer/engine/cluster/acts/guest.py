@@ -7,12 +7,13 @@ from designer.base.units import US_PER_MS
 from designer.engine.cluster.acts.group import end_in_failure, explain_change
 from designer.engine.cluster.movement_endings import cancel
 from designer.engine.cluster.redirection import redirect
+from designer.engine.kernel.convergence import mark_if_unconverged
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.memory_copy import migration_way
 from designer.engine.kernel.state import MOVEMENTS, Act, Procedure, ResourceKind, Stage, VmCondition
-from designer.engine.narration.group import explain_boot, explain_running
+from designer.engine.narration.group import explain_boot, explain_running, explain_running_after_unconverged
 from designer.engine.narration.movement import (
     explain_pause,
     explain_restore,
@@ -68,6 +69,7 @@ def send(context: EventContext, procedure: Procedure, stage: Stage) -> None:
 def pause(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Begin the blackout of a live migration."""
     context.vm_does(procedure.subject, VmTrigger.PAUSE)
+    mark_if_unconverged(context, procedure, stage.volume_kib)
     narration = explain_pause(
         context.plan.name(procedure.subject), context.plan.name(procedure.target), stage.volume_kib
     )
@@ -173,6 +175,8 @@ def run_on(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     narration = explain_running(
         context.plan.name(vm_id), context.plan.name(vm.node), context.now_us - since, kept_us=kept_us
     )
+    if vm.is_unconverged:
+        narration = explain_running_after_unconverged(context.plan.name(vm_id), context.plan.name(vm.node))
     narration = unless_cut_off(context, vm_id, narration)
     context.record_stage(narration, stage, subject=vm_id, before=vm.condition.value, after="running")
     if procedure.kind in MOVEMENTS:

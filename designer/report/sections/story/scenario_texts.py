@@ -14,6 +14,7 @@ from designer.engine.narration.lines import (
     planned_off_fact,
     stop_fact,
 )
+from designer.engine.narration.slow_migration import UNKNOWN_TIME, unconverged_clause
 from designer.engine.status.ending import ending_of
 from designer.engine.status.run_status import status_of
 from designer.model.design import Design
@@ -113,6 +114,8 @@ def duration_cell(line: ScenarioLine) -> Cell:
     result = line.result
     if result.action.kind is ActionKind.WAIT or result.end_us == result.start_us:
         return Cell("–")  # a wait has its time in its title
+    if result.unconverged:
+        return Cell(UNKNOWN_TIME)
     return Cell(duration_text(result.busy_us if result.is_cut_short else result.end_us - result.start_us))
 
 
@@ -193,7 +196,9 @@ def _interruptions(simulated: SimulatedScenario, result: ActionResult) -> Iterat
     """Yield a phrase for each way in which the action interrupted VMs, such as "3 VMs down"."""
     design = simulated.design
     down = result.reported_down
-    if result.protected_restarts:
+    if result.unconverged:
+        yield unconverged_clause(design, result.unconverged)
+    elif result.protected_restarts:
         time = duration_text(_restart_outage_us(simulated, result))
         yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.protected_restarts))
     elif result.protected_outage_us and is_only_pause(design, result):

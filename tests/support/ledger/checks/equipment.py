@@ -85,7 +85,7 @@ def is_resumed(claim: Claim) -> None:
     match_events(claim, claim.listed("nodes", "nodes"), ends("resumed", claim.ledger.spans(readings.paused_nodes)))
 
 
-@checks(IN_CAPTIONS, "Repair: {what}", *ACTION_TITLES)
+@checks(IN_CAPTIONS, "Degraded: {what}", "Repair: {what}", *ACTION_TITLES)
 def is_requested(claim: Claim) -> None:
     turns = [turn for turn in claim.ledger.turns if claim.passage.first <= turn.first < claim.last]
     named = [turn for turn in turns if is_title_of(claim.ledger.design, claim.message, turn.action)]

@@ -141,7 +141,7 @@ def is_restored(claim: Claim) -> None:
     _match_on_nodes(claim, _starts(claim.ledger, is_boot=False))
 
 
-def _returns(ledger: Ledger) -> list[Event]:
+def returns(ledger: Ledger) -> list[Event]:
     events = ends("back", ledger.outages)
     return [replace(event, is_minor=event.is_minor or _is_in_move(ledger, event.span)) for event in events]
 
@@ -150,13 +150,13 @@ def _returns(ledger: Ledger) -> list[Event]:
 def runs_again(claim: Claim) -> None:
     ledger = claim.ledger
     starts = [span for span in ledger.spans(readings.conditions) if span.value == "starting"]
-    events = [event for event in _returns(ledger) if any(map(event.span.overlaps, starts))]
+    events = [event for event in returns(ledger) if any(map(event.span.overlaps, starts))]
     match_events(claim, claim.listed("who", "vms"), events, lasting(claim))
 
 
 @checks(IN_CAPTIONS, "{who} continues without a restart after {time}")
 def continues(claim: Claim) -> None:
-    events = [event for event in _returns(claim.ledger) if not claim.ledger.has_boot(event.span)]
+    events = [event for event in returns(claim.ledger) if not claim.ledger.has_boot(event.span)]
     match_events(claim, claim.listed("who", "vms"), events, lasting(claim))
 
 

@@ -7,16 +7,20 @@ from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.base.lazy import cached_property
 from designer.engine.kernel.state import CLUSTER
 from designer.infrastructure.storage.lookup import kind_for
+from designer.infrastructure.topology.carriers import carried_links, carriers_of
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, format_target, parse_target
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.single_failures import route_losses
+from designer.resilience.network.link_quality import Quality, mirror_rtt_limit_us
 
 _MOST_COMBINED = 400
 _LONGEST_TARGET = 400
 _ENABLER = "enabler"
+_USUAL_LATENCIES_US = (50_000, 20_000, 10_000, 5_000, 2_000, 1_000)
+_USUAL_FOR_REPLICAS = Quality(loss_ppm=10_000, latency_us=50_000)
 
 
 class FaultTargets:
@@ -25,7 +29,7 @@ class FaultTargets:
     def __init__(self, design: Design) -> None:
         self._design = design
         scenarios = scenarios_of(design)
-        self.degradable = {link.id for link in scenarios.degradable_links(design)}
+        self.degradable = {link.id for link in design.network_links}
         self.degradable.update(link.id for link in design.replication_links)
         self._by_element: dict[str, list[Instant]] = defaultdict(list)
         for element_id, loss in _single_losses(design):
@@ -45,6 +49,20 @@ class FaultTargets:
         if len(joined) > _MOST_COMBINED:
             joined = [event for event in joined if not event.startswith(f"{LossKind.NODE}:")]
         return [parse_target(event, self._design) for event in joined[:_MOST_COMBINED] if len(event) <= _LONGEST_TARGET]
+
+
+def usual_degradation(design: Design, link_id: str) -> Quality:
+    """Suggest a degradation that slows the link's traffic down, and breaks no mirror that the link carries."""
+    if design.replica is not None:
+        return _USUAL_FOR_REPLICAS  # latency alone would change nothing
+    room_us = _USUAL_LATENCIES_US[0]
+    for link in carried_links(design):
+        if link_id in {link.id, *(route.id for route in carriers_of(design, link))}:
+            limit_us = mirror_rtt_limit_us((lun for lun in design.luns if lun.arrays == {link.a, link.b}), design)
+            if limit_us is not None:
+                room_us = min(room_us, limit_us - link.rtt_us)
+    fitting_us = [latency_us for latency_us in _USUAL_LATENCIES_US if latency_us <= room_us]
+    return Quality(latency_us=max(fitting_us, default=_USUAL_LATENCIES_US[-1]))
 
 
 def _whole_connections(design: Design) -> Iterator[tuple[str, Instant]]:

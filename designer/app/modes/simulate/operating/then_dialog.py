@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QDoubleSpinBox, QListWidget, QListWidgetItem, QWid
 
 from designer.app.layouts import STRETCH, column, container, grows, row
 from designer.app.modes.simulate.operating.choices import Choice, StateChoices
+from designer.app.modes.simulate.operating.faults import usual_degradation
 from designer.app.modes.simulate.operating.search import ActionSearch
 from designer.app.modes.simulate.operating.wording import entry_text
 from designer.app.services.context import AppContext
@@ -16,11 +17,13 @@ from designer.app.widgets.parts import compact_label, filter_field, named, pad_s
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
 from designer.assessment.ransomware import attack_on
 from designer.base.texts import Message, msg, sentences
+from designer.base.units import US_PER_MS
 from designer.drawing.graphics.ink import Role
 from designer.model.scenario import Action, ActionKind
+from designer.resilience.network.link_quality import PPM
 
 _MOST_ROWS = 100
-_MOST_LOSS, _USUAL_LOSS, _MOST_LATENCY = 99.0, 1.0, 60_000.0
+_MOST_LOSS, _MOST_LATENCY = 99.0, 60_000.0
 _LIST_KEYS = frozenset({Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_PageUp, Qt.Key.Key_PageDown})
 
 
@@ -50,6 +53,7 @@ class ThenDialog(Dialog):
         self.search.installEventFilter(self)
         self.search.textChanged.connect(self._list_matches)
         self.rows.itemDoubleClicked.connect(self.accept)
+        self.rows.currentRowChanged.connect(self._suggest_quality)
         self.rows.currentRowChanged.connect(self._show_current_row)
         self.loss.valueChanged.connect(self._show_current_row)
         self.latency.valueChanged.connect(self._show_current_row)
@@ -75,8 +79,8 @@ class ThenDialog(Dialog):
         self.search.setText(title)
         if choice.degrades:
             self.rows.setCurrentRow([listed for listed, _ in self._listed].index(choice))
-            self.loss.setFocus()
-            self.loss.selectAll()
+            self.latency.setFocus()
+            self.latency.selectAll()
         else:
             start = next(place for place, letter in enumerate(title) if letter.isdigit())
             self.search.setSelection(start, len(title) - start)
@@ -99,12 +103,11 @@ class ThenDialog(Dialog):
         return super().eventFilter(watched, event)
 
     def _quality_row(self) -> QWidget:
-        self.loss = self._number("lineLoss", msg("Packet loss"), most=_MOST_LOSS, unit="\u00a0%")
         self.latency = self._number("lineLatency", msg("Added latency"), most=_MOST_LATENCY, unit="\u00a0ms")
-        self.loss.setValue(_USUAL_LOSS)
+        self.loss = self._number("lineLoss", msg("Packet loss"), most=_MOST_LOSS, unit="\u00a0%")
         loss_label = plain_label(self._context, self.loss.accessibleName(), role=Role.DIM)
         latency_label = plain_label(self._context, self.latency.accessibleName(), role=Role.DIM)
-        return container(row(loss_label, self.loss, latency_label, self.latency, STRETCH))
+        return container(row(latency_label, self.latency, loss_label, self.loss, STRETCH))
 
     def _number(self, name: str, label: Message, *, most: float, unit: str) -> QDoubleSpinBox:
         field = named(UnitDoubleSpinBox(), name, self._context.text(label))
@@ -131,6 +134,14 @@ class ThenDialog(Dialog):
             self.rows.addItem(item)
         self.rows.setCurrentRow(0)
         self._show_current_row()
+
+    def _suggest_quality(self, place: int) -> None:
+        """Fill in the usual latency and packet loss when the row of a degraded link becomes the current one."""
+        if place < 0 or not (choice := self._listed[place][0]).degrades:
+            return
+        quality = usual_degradation(self._choices.design, choice.action.target.partition(":")[2])
+        self.latency.setValue(quality.latency_us / US_PER_MS)
+        self.loss.setValue(quality.loss_ppm * 100 / PPM)
 
     def _show_current_row(self) -> None:
         place = self.rows.currentRow()

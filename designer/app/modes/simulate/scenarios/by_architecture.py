@@ -6,7 +6,6 @@ from designer.base.texts import Message, msg
 from designer.infrastructure.topology.down import Down
 from designer.model.architecture import Architecture
 from designer.model.design import Design
-from designer.model.link import NetworkLink
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import LossKind
@@ -19,9 +18,6 @@ class OneSiteScenarios:
     site_moves: tuple[ActionKind, ...] = ()
     """The moves of all VMs that need no cluster."""
     impossible_losses = frozenset({LossKind.FAILOVER, LossKind.RACE, LossKind.FABRIC_SHARED})
-
-    def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
-        return design.network_links
 
     def racing_sites(self, design: Design) -> list[str]:
         """Return the sites that race for the witness when the LAN fails, the usual winner first."""
@@ -68,9 +64,6 @@ class TwoClustersScenarios(OneSiteScenarios):
     links_title = msg("The link between the sites")
     site_moves = (ActionKind.PLANNED_FAILOVER,)
     impossible_losses = frozenset({LossKind.RACE, LossKind.FABRIC_SHARED})
-
-    def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
-        return ()
 
     def move_of(self, design: Design, role: VirtualMachine) -> Scenario:
         return Scenario(id="run", name=design.label, sequence=(Action(kind=ActionKind.PLANNED_FAILOVER),))

@@ -33,6 +33,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import Phase
+from designer.engine.narration.slow_migration import UNKNOWN_TIME
 from designer.film.act_heading import act_role
 from designer.film.captions.topics import FilmPhase
 from designer.film.film import Film
@@ -222,7 +223,7 @@ class PhaseRuler(QWidget):
         text = msg(
             "{phase}: {length}, from {start}",
             phase=band.name,
-            length=duration_text(end - begin),
+            length=UNKNOWN_TIME if timeline.has_unconverged_pause(begin, end) else duration_text(end - begin),
             start=duration_text(begin),
         )
         return self._context.text(text)

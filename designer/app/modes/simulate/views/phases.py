@@ -13,6 +13,7 @@ PHASE_NAMES: Mapping[str, Message] = MappingProxyType(
     {
         **{phase.value: name for phase, name in PHASE.items()},
         FilmPhase.FAILURE: msg_in("phase", "Failure"),
+        FilmPhase.DEGRADATION: msg_in("phase", "Slow link"),
         FilmPhase.REPAIR: msg_in("phase", "Repair"),
         FilmPhase.POWER_OFF: msg_in("phase", "Power off"),
         FilmPhase.POWER_ON: msg_in("phase", "Power on"),
@@ -47,6 +48,7 @@ PHASE_ROLES: Mapping[str, Role] = MappingProxyType(
         Phase.RESYNC: Role.REPLICATION,
         Phase.MANUAL: Role.PENDING,
         FilmPhase.FAILURE: Role.FAILED,
+        FilmPhase.DEGRADATION: Role.PENDING,
         FilmPhase.REPAIR: Role.SECONDARY,
         FilmPhase.POWER_OFF: Role.OFFLINE,
         FilmPhase.POWER_ON: Role.SECONDARY,

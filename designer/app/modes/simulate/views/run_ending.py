@@ -15,6 +15,7 @@ from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.state import PairWrites, VmState
+from designer.engine.narration.slow_migration import UNKNOWN_TIME
 from designer.resilience.network.migration_options import saving_percent
 
 _NONE = "–"
@@ -29,7 +30,9 @@ def lost_mib(account: PairWrites) -> float:
 def ending_texts(facts: RunFacts) -> tuple[Message, ...]:
     """Return the parts of the summary: the run's ending, its length, and what its figures assume."""
     timeline = facts.timeline
-    texts = [facts.ending.text, msg("{length} in total", length=duration_text(timeline.total_us))]
+    texts = [facts.ending.text]
+    if not timeline.unconverged:
+        texts.append(msg("{length} in total", length=duration_text(timeline.total_us)))
     if timeline.rounds and (saving := saving_percent(facts.design)):
         texts.append(msg("memory copy assumed {saving} shorter than over TCP/IP", saving=percent_text(saving)))
     if timeline.has_resync:
@@ -86,7 +89,9 @@ class EndingTable(QWidget):
         if vm.down_since_us is not None:
             outage = max(outage, facts.timeline.total_us - vm.down_since_us)
         length: Message | str = duration_text(outage) if outage else _NONE
-        if is_down:
+        if vm.id in facts.timeline.unconverged:
+            length = UNKNOWN_TIME
+        elif is_down:
             length = msg("over {length}", length=length)
         sessions: Message | str = msg("dropped") if is_dropped else msg("kept")
         if vm.id not in facts.ran_at_start:
