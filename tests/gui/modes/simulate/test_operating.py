@@ -9,13 +9,14 @@ from PySide6.QtWidgets import QApplication
 from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.operating import search
 from designer.app.modes.simulate.operating.choices import StateChoices
-from designer.app.modes.simulate.operating.faults import FaultTargets
+from designer.app.modes.simulate.operating.faults import FaultTargets, usual_degradation
 from designer.engine.kernel.state import Phase
 from designer.engine.simulation import Simulation, rules_for
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.blueprint import Blueprint, build
+from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.failover.dependencies import VM
 from tests.support.controls import nameless_controls
@@ -206,7 +207,26 @@ def test_then_takes_a_suggestion_a_wait_a_vm_and_a_degraded_link_by_keyboard(sim
         QTest.keyClick(then(page, query).search, Qt.Key.Key_Return)
         commands = played(qtbot, page)
 
-    assert commands == ["drain p1", "resume p1", "wait 90min", "migrate vm-01 s1", "fail link:link-lan~loss=1"]
+    assert commands == ["drain p1", "resume p1", "wait 90min", "migrate vm-01 s1", "fail link:link-lan~latency=50"]
+
+
+@pytest.mark.parametrize(
+    ("sample", "design_id", "link_id"),
+    [
+        ("stretch-or-replicate", "three-plus-two", "link-lan"),
+        ("active-active", "two-plus-two", "link-replication"),
+        ("article", "two-plus-one", "link-replication"),
+    ],
+)
+def test_a_link_can_be_made_slow_and_the_suggested_figures_break_nothing(sample, design_id, link_id):
+    design = sample_project(sample).design(design_id)
+    (choice,) = (choice for choice in choices_at_start(design).faults([link_id]) if choice.degrades)
+    quality, simulation = usual_degradation(design, link_id), Simulation(design)
+
+    simulation.play(choice.action.evolve(target=str(Loss(LossKind.LINK, link_id, quality))))
+
+    assert [degraded.link for degraded in simulation.state.degraded] == [link_id]
+    assert simulation.state.silent == ()
 
 
 def test_the_search_finds_one_of_a_thousand_vms_without_listing_the_actions_of_all(context, monkeypatch):
