@@ -99,6 +99,7 @@ class User:
             "outage",
         )
         name = msg("paused so far") if is_pause else msg("downtime so far")
+        name = msg("length of the pause") if is_unknown else name
         yield centred(name, 18, Style(TEXT.size, Face.MEDIUM, role), "outage:name")
         yield centred(msg("elapsed {time}", time=duration_text(time_us)), 2, NOTE, "elapsed")
 

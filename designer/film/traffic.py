@@ -67,8 +67,8 @@ def traffic_items(design: Design, items: Sequence[SceneItem], position: int) -> 
 
 
 def change_items(arrows: Sequence[SceneItem], position: int, weight: float) -> Iterator[SceneItem]:
-    """Yield dots on their way to the head of each arrow whose link works."""
-    for arrow in (arrow for arrow in arrows if _colour(arrow) in {Role.REPLICATION, Role.PENDING}):
+    """Yield dots on their way to the head of each arrow."""
+    for arrow in arrows:
         points = arrow.outline.flattened()[0]
         places = _along(points, _SPACING * weight, position / POSITIONS)
         if dots := [circle(at, _CHANGE_RADIUS * weight) for at in places if dist(at, points[-1]) > _HEAD * weight]:

@@ -94,10 +94,12 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
 
 
 def sending_arrows(design: Design, condition: DisplayState, items: Sequence[SceneItem]) -> tuple[SceneItem, ...]:
-    """Return the arrows among the items that have changes to carry."""
+    """Return the arrows among the items that have changes to carry, and whose link works."""
     link = architecture_look(design).arrow_link()
-    arrows = {link.id: condition.replica, f"{link.id}:back": condition.replica_back} if link else {}
-    return tuple(item for item in items if (arrow := arrows.get(item.key)) and arrow.is_sending)
+    if link is None or any(condition.health_of(key).is_down for key in (link.id, link.a, link.b)):
+        return ()
+    arrows = {link.id: condition.replica, f"{link.id}:back": condition.replica_back}
+    return tuple(item for item in items if (arrow := arrows.get(item.key)) and arrow.is_sending and arrow.is_flowing)
 
 
 def _pill_texts(design: Design) -> tuple[Message, ...]:

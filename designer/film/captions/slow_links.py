@@ -6,6 +6,7 @@ from copy import replace
 from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import exact_duration_text
 from designer.engine.kernel.state import ProcedureKind, VmCondition
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import LinkChange
 from designer.engine.narration.link_costs import costs_of_change, disk_delays, end_of_slowdown
 from designer.engine.narration.names import nodes_text, parts_text, vms_text
@@ -16,6 +17,14 @@ from designer.film.captions.topics import Remark, Topic
 from designer.resilience.cluster.fault_syntax import Loss
 
 _Remarks = Sequence[Remark]
+_ASSESSMENTS = frozenset(
+    {
+        StepKind.HEARTBEATS_ARRIVE,
+        StepKind.REPLICATION_LINK_QUALITY,
+        StepKind.WITNESS_PATH_QUALITY,
+        StepKind.HOST_PATH_QUALITY,
+    }
+)
 _WITHOUT_TIME = {
     Topic.LIVE_MIGRATED: Topic.MIGRATED_UNCONVERGED,
     Topic.RUNNING_AGAIN: Topic.BACK_AFTER_UNCONVERGED,
@@ -29,15 +38,25 @@ def slow_link_remarks(episodes: Episodes) -> Iterator[Remark]:
         kind, subject = episode.fact.kind, episode.subject
         if episode.first in episodes.indices:
             if kind is FactKind.DEGRADED:
-                yield Remark(Topic.LINK_DEGRADED, episode.first, subject, episode, episode.first)
+                yield Remark(
+                    Topic.LINK_DEGRADED, _last_assessment(episodes, episode.first), subject, episode, episode.first
+                )
             elif kind is FactKind.UNCONVERGED:
                 yield Remark(Topic.UNCONVERGED, episode.first, subject, episode)
         if episode.end is None or episode.end not in episodes.indices:
             continue
         if kind is FactKind.DEGRADED and episodes.holding(kind, subject, episode.end) is None:
-            yield Remark(Topic.LINK_RESTORED, episode.end, subject, episode, episode.end)
+            yield Remark(Topic.LINK_RESTORED, _last_assessment(episodes, episode.end), subject, episode, episode.end)
         elif kind is FactKind.OUTAGE and _is_too_long_a_blackout(episodes, episode, episode.end):
             yield Remark(Topic.SESSIONS_DROPPED, episode.end, subject, episode)
+
+
+def _last_assessment(episodes: Episodes, change: int) -> int:
+    """Return the last of the steps after a change of a link that only say what its new quality means."""
+    last = change
+    while last + 1 in episodes.indices and episodes.step(last + 1).kind in _ASSESSMENTS:
+        last += 1
+    return last
 
 
 def _is_too_long_a_blackout(episodes: Episodes, outage: Episode, end: int) -> bool:
@@ -57,8 +76,10 @@ def without_unknown_time(episodes: Episodes, remark: Remark) -> Remark:
     return remark
 
 
-def _link_change(episodes: Episodes, index: int) -> LinkChange:
-    """Return the change that begins with this step. The engine draws its consequences in the action's next steps."""
+def _link_change(episodes: Episodes, remark: Remark) -> LinkChange:
+    """Return the change whose step is the remark's variant. Its consequences are the action's next steps."""
+    index = remark.variant
+    assert isinstance(index, int)
     first, last = episodes.step(index), index
     for later in range(index + 1, episodes.indices.stop):
         step = episodes.step(later)
@@ -72,13 +93,13 @@ def _link_degraded(episodes: Episodes, remarks: _Remarks) -> Caption:
     details = [remark.episode.fact.detail for remark in remarks if remark.episode is not None]
     links = [detail for detail in details if isinstance(detail, Loss)]
     degraded = msg("Degraded: {parts}.", parts=parts_text(episodes.design, links, ()))
-    gravest, *others = costs_of_change(episodes.design, _link_change(episodes, remarks[0].step))
+    gravest, *others = costs_of_change(episodes.design, _link_change(episodes, remarks[0]))
     further_effects = [with_full_stop(cost.effect) for cost in others]
     return Caption(gravest.effect, sentences(degraded, gravest.reason, *further_effects))
 
 
 def _link_restored(episodes: Episodes, remarks: _Remarks) -> Caption:
-    design, change = episodes.design, _link_change(episodes, remarks[0].step)
+    design, change = episodes.design, _link_change(episodes, remarks[0])
     title = end_of_slowdown(design, change)
     assert title is not None
     if disk_delays(design, change.before) and not disk_delays(design, change.after):
