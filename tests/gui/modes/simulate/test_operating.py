@@ -158,7 +158,7 @@ def test_a_vm_of_a_crowded_node_is_reached_by_its_chip_and_by_its_nodes_menu(sim
 def test_the_menu_key_cuts_a_link_and_its_menu_then_repairs_it(simulate, qtbot):
     page = simulate("article")
 
-    for path in (("Fail", "LAN link"), ("Repair: LAN link",)):
+    for path in (("Failure: LAN link",), ("Repair: LAN link",)):
         QApplication.sendEvent(page.canvas, QContextMenuEvent(QContextMenuEvent.Reason.Keyboard, QPoint(), QPoint()))
         pick(page.operator.menu, "Links", "LAN", *path)
         played(qtbot, page)

@@ -117,7 +117,7 @@ def test_a_cut_link_and_a_second_try_by_mouse(page):
     while not is_copying(page):
         assert not page.playback.is_at_end
         QTest.mouseClick(forward, LEFT)
-    right_click(page, point_of(page, "link-lan"), "Fail", "LAN link")
+    right_click(page, point_of(page, "link-lan"), "Failure: LAN link")
     click_last_line(page)
     right_click(page, point_of(page, "link-lan"), "Repair")
     click_last_line(page)

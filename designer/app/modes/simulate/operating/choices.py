@@ -125,7 +125,7 @@ class StateChoices:
         if link_id not in self.targets.degradable or ActionKind.FAIL not in self._possible_kinds(loss):
             return None
         title = msg("Link {name} becomes slow (degraded by latency or packet loss)", name=self.design.name_of(link_id))
-        return Choice(Action(kind=ActionKind.FAIL, target=str(loss)), title, degrades=True)
+        return Choice(Action(kind=ActionKind.FAIL, target=str(loss)), title, title, degrades=True)
 
     def _possible_kinds_for_all(self, instant: Instant) -> list[ActionKind]:
         """Return the kinds of action, fail or repair, that are possible now for all these faults at once."""

@@ -79,7 +79,7 @@ class ActionMenus:
 
     def _add_faults(self, menu: QMenu, element_ids: Sequence[str]) -> None:
         faults = self._choices.faults(element_ids)
-        failures = [(choice, choice.what) for choice in faults if choice.what is not None]
+        failures = [(choice, choice.what) for choice in faults if choice.what is not None and not choice.degrades]
         for choice in faults:
             if choice.what is None:
                 self._add(menu, choice, choice.title)
@@ -89,6 +89,9 @@ class ActionMenus:
             submenu = self._submenu(menu, FAIL)
             for choice, what in failures:
                 self._add(submenu, choice, what)
+        for choice in faults:
+            if choice.degrades:
+                self._add(menu, choice, choice.title)
 
     def _add(self, menu: QMenu, choice: Choice, name: Message | str) -> None:
         refusal = self._choices.refusal(choice.action)
