@@ -10,7 +10,16 @@ from enum import StrEnum
 from msgspec import Struct
 from msgspec.structs import replace
 
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences, with_full_stop, with_semicolons
+from designer.base.texts import (
+    Message,
+    capitalised,
+    msg,
+    msg_n,
+    sentences,
+    with_full_stop,
+    with_semicolons,
+    without_full_stop,
+)
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title, started_vms
@@ -169,6 +178,8 @@ def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
         return msg(
             "Moved {moved}; {what} could not move", moved=_vms_or_volumes_text(design, result.moved), what=staying
         )
+    if result.unconverged and result.restarted:
+        return without_full_stop(msg("Restarted: {what}.", what=vms_text(design, result.restarted)))
     if not has_restarts:
         return None
     if result.action.kind in RECOVERIES:  # the outage began earlier

@@ -119,6 +119,7 @@ def test_a_degraded_link_has_a_pattern_and_a_label_of_its_own(design, lines, lin
         "migrate vm-01 s1; fail link:link-lan~loss=2,latency=50@20",
         "fail link:link-lan~loss=1; migrate vm-01 s1; wait 60",
         "fail link:link-lan~loss=1; migrate vm-01 s1; fail node:s1@5400",
+        "fail link:link-lan~loss=1; migrate vm-01 s1; fail node:p1@5400",
     ],
 )
 def test_no_output_has_a_figure_for_the_pause_of_a_copy_that_does_not_converge(actions):
