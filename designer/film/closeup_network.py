@@ -13,8 +13,8 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import LinkKind, cross, directed, quality_text, stroke_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.link_quality import qualities
+from designer.engine.kernel.memory_copy import rate_text_of
 from designer.engine.kernel.state import ClusterState
-from designer.engine.transfer.bandwidth import rate_text_of
 from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, CloseupLayout, Migration, item, line_label, line_note
 from designer.film.closeup_memory import SENDING
 from designer.model.design import Design

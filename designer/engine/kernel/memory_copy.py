@@ -5,7 +5,8 @@ from math import ceil
 from msgspec import Struct
 
 from designer.base.memoize import memoize
-from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S, mib_per_second, microseconds
+from designer.base.texts import Message
+from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S, mib_per_second, microseconds, rate_text
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.state import VmState
 from designer.infrastructure.topology.down import Down
@@ -73,6 +74,11 @@ def stream_share_bps(design: Design, way: MigrationPath, quality: Quality) -> in
     """Return the gross bandwidth equivalent to one TCP stream's throughput limit; None if there is no limit."""
     limit = stream_limit_bps(design, way, quality)
     return None if limit is None else max(1, limit * 100 // design.cluster.migration.efficiency_percent)
+
+
+def rate_text_of(rate_bps: int) -> Message:
+    """Format a bandwidth share in whole Mbit/s, at least 1."""
+    return rate_text(max(1, round(rate_bps / BPS_PER_MBIT)))
 
 
 def plan_copy(plan: Plan, vm_id: str, assigned_mib: int, rate_mbit: float) -> CopyPlan:

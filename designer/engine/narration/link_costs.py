@@ -12,11 +12,10 @@ from designer.base.units import milliseconds_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.link_quality import qualities, quality_of_link, quality_of_routes
-from designer.engine.kernel.memory_copy import way_bps
+from designer.engine.kernel.memory_copy import rate_text_of, way_bps
 from designer.engine.kernel.state import ClusterState, Phase, ProcedureKind
 from designer.engine.kernel.timeline import LinkChange
 from designer.engine.narration.names import at_sentence_start, parts_text
-from designer.engine.transfer.bandwidth import rate_text_of
 from designer.infrastructure.storage.pair import REPLICATING_STATES
 from designer.infrastructure.topology.carriers import as_carried, carriers_of
 from designer.infrastructure.topology.links import links_in

@@ -19,7 +19,7 @@ from msgspec.structs import replace
 
 from designer.base.memoize import memoize
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_MS, rate_text
+from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.convergence import mark_if_unconverged
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
@@ -31,6 +31,7 @@ from designer.engine.kernel.memory_copy import (
     plan_after_round,
     plan_copy,
     plan_rest,
+    rate_text_of,
     rest_us,
     stream_share_bps,
 )
@@ -381,11 +382,6 @@ def _reschedule_resync(context: EventContext, procedure: Procedure, stage: Stage
     left_kib = procedure.left_kib - procedure.left_kib * elapsed_us // stage.duration_us
     timed = replace(stage, duration_us=copy_us(left_kib, rate_bps // BITS_PER_KIB))
     return replace(procedure.with_stage(timed), since_us=context.now_us, rate_bps=rate_bps, left_kib=left_kib)
-
-
-def rate_text_of(rate_bps: int) -> Message:
-    """Format a bandwidth share in whole Mbit/s, at least 1."""
-    return rate_text(max(1, round(rate_bps / BPS_PER_MBIT)))
 
 
 def _share_reason(context: EventContext, sharing: int) -> Message:

@@ -126,7 +126,7 @@ def test_no_output_has_a_figure_for_the_pause_of_a_copy_that_does_not_converge(a
     """erp-db changes 600 MiB/s, and 1 % loss leaves it about 25 MiB/s."""
     story = written_story("iscsi", actions)
     film = film_of(story.design, *story.lines)
-    (pause,) = film.timeline.ended_outages
+    (pause,) = (outage for outage in film.timeline.ended_outages if outage.vm == "vm-01")
 
     said = all_that_is_said(film)
 
