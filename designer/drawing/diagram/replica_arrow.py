@@ -15,7 +15,7 @@ from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import LinkAnchor, facing_ports, facing_side, port, port_towards, through
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, ReplicaArrow
-from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
+from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed, quality_text
 from designer.drawing.symbols.pill import label, label_height, label_style
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_interval
@@ -24,6 +24,7 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
 from designer.planning.sizing.links import wan_need_mbit
+from designer.resilience.network.link_quality import Quality
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
 _LEAST_NAME_EMS = 5
@@ -74,7 +75,7 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     title = Style(12, Face.SEMIBOLD, colour)
     name = name_lines(design, title, max(room, _LEAST_NAME_EMS * lettering.size(title)), lettering)
     above = tuple(_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering))
-    below = _link_lines(design, link, pill.rect, room, lettering=lettering)
+    below = _link_lines(design, link, pill.rect, room, lettering=lettering, quality=condition.qualities.get(link.id))
     marks = _fitting_parts(wiring, (pill.marks, above, below))
     if is_cut:
         marks += cross(Point(pill.rect.x - _CLEARANCE, at.y) if at == middle else middle)
@@ -93,10 +94,12 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
 
 
 def sending_arrows(design: Design, condition: DisplayState, items: Sequence[SceneItem]) -> tuple[SceneItem, ...]:
-    """Return the arrows among the items that have changes to carry."""
+    """Return the arrows among the items that have changes to carry, and whose link works."""
     link = architecture_look(design).arrow_link()
-    arrows = {link.id: condition.replica, f"{link.id}:back": condition.replica_back} if link else {}
-    return tuple(item for item in items if (arrow := arrows.get(item.key)) and arrow.is_sending)
+    if link is None or any(condition.health_of(key).is_down for key in (link.id, link.a, link.b)):
+        return ()
+    arrows = {link.id: condition.replica, f"{link.id}:back": condition.replica_back}
+    return tuple(item for item in items if (arrow := arrows.get(item.key)) and arrow.is_sending and arrow.is_flowing)
 
 
 def _pill_texts(design: Design) -> tuple[Message, ...]:
@@ -117,10 +120,10 @@ def _fitting_parts(wiring: LinkPainter, parts: Sequence[tuple[Mark, ...]]) -> tu
 
 
 def _link_lines(
-    design: Design, link: NetworkLink, pill: Rect, room: float, *, lettering: Lettering
+    design: Design, link: NetworkLink, pill: Rect, room: float, *, lettering: Lettering, quality: Quality | None
 ) -> tuple[Mark, ...]:
     """Write below the pill as many of the link's facts as fit between the sites, and a typed name."""
-    facts, role = _link_facts(design, link)
+    facts, role = _link_facts(design, link) if quality is None else ((quality_text(quality),), Role.PENDING)
     style = Style(11, role=role)
     fitting = tuple(takewhile(lambda fact: lettering.width(fact, style) <= room, facts))
     lines = tuple(_lines(fitting, style, pill, room, lettering=lettering))
@@ -132,7 +135,7 @@ def _link_lines(
     return *lines, lettering.line(link.name, at, name_style, anchor="middle", room=room)
 
 
-def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:
+def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, ...], Role]:
     """Return ``WAN 1 Gbit/s`` and ``needs 290 Mbit/s``, with the colour that says whether the link is enough."""
     load = replica_load(design)
     needed_mbit = wan_need_mbit(design)

@@ -7,7 +7,6 @@ from designer.engine.standard_scenarios.offer import AD_HOC_ID
 from designer.infrastructure.topology.down import Down
 from designer.model.architecture import Architecture
 from designer.model.design import Design
-from designer.model.link import NetworkLink
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import LossKind
@@ -18,9 +17,6 @@ from designer.resilience.failover.options import choose_node_apart, designed_nei
 class OneSiteScenarios:
     links_title = msg("The LAN")
     impossible_losses = frozenset({LossKind.FAILOVER, LossKind.RACE, LossKind.FABRIC_SHARED})
-
-    def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
-        return design.network_links
 
     def racing_sites(self, _design: Design) -> list[str]:
         """Return the sites that race for the witness when the LAN fails, the usual winner first."""
@@ -66,9 +62,6 @@ class StretchedScenarios(OneSiteScenarios):
 class TwoClustersScenarios(OneSiteScenarios):
     links_title = msg("The link between the sites")
     impossible_losses = frozenset({LossKind.RACE, LossKind.FABRIC_SHARED})
-
-    def degradable_links(self, _design: Design) -> tuple[NetworkLink, ...]:
-        return ()
 
     def move_of(self, design: Design, _role: VirtualMachine) -> Scenario:
         return Scenario(id=AD_HOC_ID, name=design.label, sequence=(Action(kind=ActionKind.PLANNED_FAILOVER),))

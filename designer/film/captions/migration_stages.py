@@ -102,6 +102,10 @@ def _stage_of(episodes: Episodes, move: Episode, index: int) -> MigrationStage |
         return MigrationStage.SWAP if has_swapped else None
     if step.phase is Phase.ROLE_CHANGE and step.kind is StepKind.RESOURCE_GOING_ONLINE:
         return None  # it begins the swap
+    if step.kind is StepKind.BANDWIDTH_CHANGED and step.subject == move.subject:
+        # The stage goes on at another bandwidth, so it ends only with this step.
+        earlier = (_stage_of(episodes, move, before) for before in range(index - 1, move.first, -1))
+        return next(filter(None, earlier), None) if step.phase in {Phase.MEMORY, Phase.STOP_AND_COPY} else None
     return _STAGES.get(step.kind) if step.subject == move.subject else None
 
 
@@ -148,7 +152,7 @@ def _resume_caption(episodes: Episodes, vm_id: str, step: Step, target: str) -> 
     vm = episodes.design.name_of(vm_id)
     outage = episodes.ended_at(FactKind.OUTAGE, vm_id, step.time_us)
     length = None
-    if outage is not None:
+    if outage is not None and not episodes.is_unconverged(outage):
         length = msg("It was unavailable for {time}.", time=duration_text(episodes.outage_us(outage)))
     announcement = None
     if any(earlier.kind is StepKind.VM_RESUMED for earlier in map(episodes.step, episodes.indices)):
