@@ -7,6 +7,7 @@ from typing import Any
 from designer.base.texts import Translator, msg
 from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S
 from designer.engine.kernel.fingerprint import state_digests
+from designer.engine.kernel.queries import seen_at
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
 from designer.engine.narration.replica import replica_warnings
@@ -77,7 +78,7 @@ def actions_json(design: Design, scenario: Scenario, timeline: Timeline, transla
         )
     return {
         "headline": translator.render(ending_of(design, timeline).text),
-        "status": _status_json(design, timeline.end, translator),
+        "status": _status_json(design, seen_at(timeline.end, timeline.total_us), translator),
         "actions": actions,
         "nodes": {
             node.id: {"state": node.condition.value, "paused": node.paused, "switched_off": node.is_switched_off}

@@ -21,6 +21,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.events import WaitEnds
+from designer.engine.kernel.queries import seen_at
 from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.state import ClusterState, NodeCondition, PartHealth
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
@@ -89,7 +90,7 @@ class Simulation:
 
     def refusal(self, action: Action) -> Message | None:
         """Return why the action would be refused now, or None."""
-        return self.rules.refusal(self.state, action)
+        return self.rules.refusal(seen_at(self.state, self.now_us), action)
 
     def play(self, *actions: Action) -> list[ActionResult]:
         """Play further actions until the cluster has settled, and return their results."""

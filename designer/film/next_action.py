@@ -247,6 +247,8 @@ class _Administrator:
         needs_node = (vm.waits_for is Waiting.PAUSED or own_status(vm) is GuestStatus.UNREACHABLE for vm in state.vms)
         if any(needs_node) or self._do_paused_nodes_hold_a_copy():
             yield from self._resume()
+        if self._timeline.left_down:
+            yield from self._clear_quarantines(earliest_ms=self._forced_ms)
         for quorum in self._state.quorums:
             yield from self._force_quorum(quorum)
         yield self._promote()
@@ -262,9 +264,11 @@ class _Administrator:
             yield from self._repair()
         yield from self.recoveries()
         yield self._start_waiting_vms(with_configured_off=True)
+        yield self._plain(Action(kind=ActionKind.END_TEST))
         # Restore the equipment and the second copy.
         yield from self._switch_on()
         yield from self._repair()
+        yield from self._clear_quarantines()
         yield self._resynchronize()
         # Return to the design.
         yield from self._resume()
@@ -324,6 +328,11 @@ class _Administrator:
         sites = [site.id for site in self._design.sites if site.id in evacuated]
         for element_id in (*sites, *paused) if paused else ():
             yield self._plain(Action(kind=ActionKind.RESUME, target=element_id))
+
+    def _clear_quarantines(self, *, earliest_ms: int = 0) -> Iterator[_Proposal]:
+        for node_id in running_in_quarantine(self._state):
+            clearing = self._plain(Action(kind=ActionKind.CLEAR_QUARANTINE, target=node_id))
+            yield replace(clearing, earliest_ms=earliest_ms)
 
     def _force_quorum(self, quorum: QuorumState) -> Iterator[_Proposal]:
         """Force quorum on the running node that can write to the most LUNs; then the most votes decide."""

@@ -11,6 +11,7 @@ from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, sentences
 from designer.drawing.overlays.replica_state import with_backlog_of
 from designer.engine.kernel.guest_status import is_running
+from designer.engine.kernel.queries import seen_at
 from designer.engine.kernel.state import CLUSTER, ClusterState, Phase
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
@@ -66,16 +67,16 @@ class Script:
     def state_shown(self, timeline: Timeline, step: int) -> ClusterState:
         """Return the state after the step; the index after the last step stands for the closing.
 
-        During a wait it has the backlog of the wait's end. While votes are counted, it has those that count, and not
-        yet those that dynamic quorum gives out afterwards.
+        During a wait it has the backlog and the time of the wait's end. While votes are counted, it has those that
+        count, and not yet those that dynamic quorum gives out afterwards.
         """
         if not 0 <= step < len(timeline.steps):
-            return timeline.start if step < 0 else timeline.end
+            return timeline.start if step < 0 else seen_at(timeline.end, timeline.total_us)
         state = reduce(_with_counted_votes, self.counts_at(timeline, step), timeline.state_after(step))
-        beat_steps = self.beats[self.beat_of(step)].steps
-        if not beat_steps or timeline.steps[beat_steps.start].kind is not StepKind.WAITING:
-            return state
-        return with_backlog_of(state, timeline.state_after(beat_steps[-1]))
+        beat = self.beats[self.beat_of(step)]
+        if not beat.steps or timeline.steps[beat.steps.start].kind is not StepKind.WAITING:
+            return seen_at(state, timeline.steps[step].time_us)
+        return seen_at(with_backlog_of(state, timeline.state_after(beat.steps[-1])), beat.time_us)
 
     def counts_at(self, timeline: Timeline, step: int) -> tuple[Step, ...]:
         """Return the counts of votes that decide over quorum, if the step's caption is about one; one per cluster."""

@@ -57,9 +57,12 @@ class ActionKind(StrEnum):
     EVACUATE = "evacuate"
     VOTE = "vote"
     RESUME = "resume"
+    CLEAR_QUARANTINE = "clear-quarantine"
     SHUTDOWN = "shutdown"
     START = "start"
     FAILBACK = "failback"
+    TEST_FAILOVER = "test-failover"
+    END_TEST = "end-test"
     PLANNED_FAILOVER = "planned-failover"
     FAILOVER = "failover"
     REVERSE = "reverse"
@@ -72,11 +75,21 @@ EVERY_MOVEMENT = "movement"
 
 FAULT_KINDS = frozenset({ActionKind.FAIL, ActionKind.REPAIR})
 """The kinds whose target is a fault expression, not an id."""
-RECOVERIES = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME})
+RECOVERIES = frozenset(
+    {ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME, ActionKind.CLEAR_QUARANTINE}
+)
 """The kinds that can end an outage which another action has caused."""
 KINDS_WITH_DESTINATION = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE, ActionKind.MOVE_VOLUME})
 KINDS_WITHOUT_TARGET = frozenset(
-    {ActionKind.FAILBACK, ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER, ActionKind.REVERSE, ActionKind.WAIT}
+    {
+        ActionKind.FAILBACK,
+        ActionKind.TEST_FAILOVER,
+        ActionKind.END_TEST,
+        ActionKind.PLANNED_FAILOVER,
+        ActionKind.FAILOVER,
+        ActionKind.REVERSE,
+        ActionKind.WAIT,
+    }
 )
 MOVEMENT_KINDS = {
     ActionKind.MIGRATE: MovementKind.LIVE,

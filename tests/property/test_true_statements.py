@@ -66,6 +66,19 @@ def test_every_forecast_is_true_where_vms_need_a_start(design, actions):
 
 
 @pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("design", "actions"),
+    [
+        ("hyper-v-replica", "test-failover; fail node:s1@25; planned-failover; fail site:site-p; failover"),
+        ("backup-tier", "test-failover; end-test@25; test-failover; wait 60"),
+        ("iscsi", "fail node:s1; repair node:s1; " * 3 + "wait 1200; start s1; fail site:site-p; clear-quarantine s1"),
+    ],
+)
+def test_every_statement_about_a_test_failover_or_a_quarantine_is_true(design, actions):
+    assert [str(finding) for finding in findings_in(written_story(design, actions))] == []
+
+
+@pytest.mark.every_case
 def test_an_administrator_who_starts_no_vm_is_caught(monkeypatch):
     monkeypatch.setattr(manual_start, "AWAITS_START", frozenset())
 

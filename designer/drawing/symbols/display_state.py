@@ -156,7 +156,8 @@ class DisplayState:
     and ``votes`` the current votes. ``targets`` gives each migrating VM's target node, ``flows`` the transfers in
     progress. ``failed_drives`` counts each node's failed pool drives; a pool's ``progress`` is that of its repair.
     ``paused`` are the LUNs whose I/O stands, and ``planned_off`` the VMs that are off as planned.
-    ``paused_nodes`` accept no VMs.
+    ``paused_nodes`` accept no VMs. ``quarantined`` gives the time that is left to each such node, if it is known.
+    ``test_copies`` are the copies of a test failover that boot or run, by the id of their VM.
 
     With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
     its home in ``clusters_of(design).with_replicas``. To start the replica, put the VM on a standby node, PENDING and
@@ -180,6 +181,8 @@ class DisplayState:
     captions: Mapping[str, Message] = field(default_factory=dict)
     planned_off: frozenset[str] = frozenset()
     paused_nodes: frozenset[str] = frozenset()
+    quarantined: Mapping[str, Message | None] = field(default_factory=dict)
+    test_copies: Mapping[str, VmDisplayState] = field(default_factory=dict)
 
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""

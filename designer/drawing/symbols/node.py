@@ -18,6 +18,7 @@ from designer.drawing.graphics.marks import Group, Mark, area, card
 from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, label_end, server_front
 from designer.drawing.symbols.pill import Pill, pill
+from designer.drawing.symbols.vm_tally import isolated_copy_texts
 from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
 RADIUS = 9.0
@@ -40,6 +41,7 @@ _STATES = {
     Health.ISOLATED: (msg_in("state of an element", "isolated"), Role.PENDING, Role.PANEL),
 }
 _PAUSED = msg_in("state of a node", "paused")
+_QUARANTINED = msg_in("state of a node", "quarantined")
 _NO_VMS = msg_in("on a node", "no VMs")
 _WHOLE_GIB_FROM = 10 * MIB_PER_GIB
 
@@ -66,6 +68,10 @@ class NodeLook(Struct, frozen=True):
     is_empty: bool = False
     """The node has neither VMs nor replicas."""
     is_paused: bool = False
+    is_quarantined: bool = False
+    quarantine_left: Message | None = None
+    test_count: int = 0
+    """The test copies that the front counts, because the node's own VMs fill the room below."""
     is_grouped: bool = False
     """The node is drawn as a front without a card."""
     is_dense: bool = False
@@ -218,10 +224,14 @@ def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
         text, role, ground = down_word(look.health), Role.FAILED, Role.FAILED_TINT
     elif look.health is Health.OFF:
         text, role, ground = down_word(look.health), Role.DIM, Role.TRACK
+    elif look.is_quarantined:
+        text, role, ground = _QUARANTINED, Role.PENDING, Role.PANEL
     elif look.health in _STATES:
         text, role, ground = _STATES[look.health]
     elif look.is_paused:
         text, role, ground = _PAUSED, Role.PENDING, Role.PANEL
+    elif look.test_count:
+        text, role, ground = isolated_copy_texts(look.test_count)[-1], Role.PRIMARY, Role.PANEL
     else:
         return _usual_label(look, front, lettering)
     if look.health is Health.DOWN:  # the cross is in the middle
@@ -271,7 +281,7 @@ def _is_vote_beside_name(look: NodeLook, lettering: Lettering) -> bool:
         return False
     if _facts(look, lettering, width) == _facts(look, lettering, name_width):
         return True
-    has_state_label = look.health is not Health.UP or look.is_paused
+    has_state_label = look.health is not Health.UP or look.is_paused or look.test_count > 0
     return has_state_label or _vote_label(vote, _front_and_drum(look, _FRONT)[0], lettering) is None
 
 
@@ -344,6 +354,10 @@ def _no_vms(look: NodeLook, server: Rect, lettering: Lettering) -> tuple[Mark, .
     is_unlabelled = _label(look, _front_and_drum(look, server)[0], lettering) is None
     if is_unlabelled and look.health is Health.OFF:
         text = down_word(look.health)
+    elif is_unlabelled and look.is_quarantined:
+        text, style = _QUARANTINED, Style(_FACTS.size, Face.MEDIUM, Role.PENDING)
+    elif look.quarantine_left is not None:
+        text, style = msg("{time} left", time=look.quarantine_left), Style(_FACTS.size, Face.MEDIUM, Role.PENDING)
     elif is_unlabelled and look.is_paused:
         text, style = _PAUSED, Style(_FACTS.size, Face.MEDIUM, Role.PENDING)
     room = vm_area(lettering)

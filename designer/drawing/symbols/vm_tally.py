@@ -114,6 +114,17 @@ def replica_marks(count: int, running: Message | None, box: Rect, lettering: Let
     return _aligned(_first_that_fits(replica_texts(count, running), status, box, lettering), box, lettering)
 
 
+def isolated_copy_texts(count: int) -> tuple[Message, ...]:
+    """Return ``40 test copies`` and its shorter form."""
+    return msg_n("{n} test copy", "{n} test copies", count), msg_n("{n} in test", "{n} in test", count)
+
+
+def isolated_copy_marks(statuses: Sequence[VmStatus], box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    """Count a node's test copies, with the sign for starting until all of them run."""
+    status = VmStatus.PENDING if VmStatus.PENDING in statuses else VmStatus.RUNNING
+    return _aligned(_first_that_fits(isolated_copy_texts(len(statuses)), status, box, lettering), box, lettering)
+
+
 def _first_that_fits(forms: Sequence[Message], status: VmStatus, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
     drawn = [vm_count(form, status, box, lettering) for form in forms]
     return next((marks for marks in drawn if all(ELLIPSIS not in text.text for text, _ in texts_of(marks))), drawn[-1])

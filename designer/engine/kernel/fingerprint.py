@@ -18,10 +18,10 @@ from designer.engine.kernel.tracking.differences import changed_places
 
 _COLLECTIONS = ("nodes", "arrays", "fabrics", "sites", "links", "pairs", "writes", "groups", "vms", "procedures")
 _NESTED = ("witness", "quorum", "moved", "degraded", "replica", "share_host")
-_NOT_PLAIN = {*_COLLECTIONS, *_NESTED, "queued_moves"}
+_NOT_PLAIN = {*_COLLECTIONS, *_NESTED, "queued_moves", "seen_at_us"}
 _REPORTING_FIELDS = frozenset(
     {"action", "down_by", "held_us", "ran_alone", "took_outdated"}
-    | {"at_standby", "awaiting_turn", "switching", "clusters"}
+    | {"at_standby", "awaiting_turn", "switching", "test_copies", "clusters"}
 )
 """The fields of a state's parts that only report, or repeat what the rest says."""
 _plain_values = attrgetter(*(name for name in ClusterState.__struct_fields__ if name not in _NOT_PLAIN))
@@ -76,7 +76,7 @@ def _collections() -> list[_Collection]:
 
 def _digest_of(state: ClusterState, collections: list[_Collection]) -> str:
     if state.replica is not None:  # hashing its two states would cost more than the cache of ``_text`` saves
-        state = replace(state, replica=replace(state.replica, clusters=()))
+        state = replace(state, replica=replace(state.replica, test_copies=(), clusters=()))
     whole = sha256()
     for collection in collections:
         whole.update(collection.digest_in(state))

@@ -197,6 +197,13 @@ class StepKind(StrEnum):
     FAILOVER_STARTED = "failover-started"
     PLANNED_FAILOVER_STARTED = "planned-failover-started"
     OLD_COPIES_KEPT_OFF = "old-copies-kept-off"
+    TEST_STARTED = "test-started"
+    TEST_COPIES_NOT_STARTED = "test-copies-not-started"
+    TEST_COPY_BOOTING = "test-copy-booting"
+    TEST_COPY_RUNNING = "test-copy-running"
+    TEST_READY = "test-ready"
+    TEST_COPIES_LOST = "test-copies-lost"
+    TEST_ENDED = "test-ended"
 
     OTHER = "other"
     """The default for steps that a caller builds; the engine records none."""

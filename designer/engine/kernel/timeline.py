@@ -181,6 +181,8 @@ class ActionResult(Struct, frozen=True):
     restart_outage_us: int = 0
     is_anything_left: bool = False
     """Whether a drain finds or leaves a VM on a paused node, or a failback a VM or a volume elsewhere."""
+    test_steps: tuple[Step, ...] = ()
+    """Its steps that say what has become of a test failover, without those about a single copy."""
     is_cut_short: bool = False
     own_down: tuple[str, ...] = ()
     """Those of ``vms_down`` that the action has stopped, has kept off, could have brought back, or has waited for."""

@@ -82,11 +82,13 @@ def _times_text(times: int) -> Message:
 
 
 def explain_quarantine_end(node: str, *, by_hand: bool) -> Narration:
+    what = msg("The quarantine of {node} ends", node=node)
     why = msg("The quarantine duration has elapsed.")
     if by_hand:
-        why = msg("An administrator started it with the option that clears the quarantine.")
+        what = msg("An administrator ends the quarantine of {node}", node=node)
+        why = msg("After Start-ClusterNode -ClearQuarantine, a node may join at once.")
     return Narration(
-        msg("The quarantine of {node} ends", node=node),
+        what,
         why,
         msg("It could not rejoin the cluster."),
         "docs/model/failover.md, docs/runbook.md; S7, S60",

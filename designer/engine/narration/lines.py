@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolons
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title, started_vms
 from designer.engine.narration.names import vms_text
@@ -66,6 +67,7 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
     if result.refusal is not None:
         return msg("Refused: {reason}", reason=result.refusal)
     fact = _interruption_fact(design, result) or _moves_fact(design, result) or _pause_fact(design, result)
+    fact = fact or next((step.text for step in result.test_steps), None)
     if planned := planned_off_fact(design, result):
         fact = with_semicolons(fact, planned)
     if cut_short := cut_short_fact(result):
@@ -273,6 +275,8 @@ def _harm(result: ActionResult, tcp_tolerance_us: int) -> Harm:
     if result.lost_us != 0 or result.reported_down:
         return Harm.DOWN
     if result.refusal is not None or result.stayed or result.is_cut_short:
+        return Harm.UNFINISHED
+    if any(step.kind is StepKind.TEST_COPIES_NOT_STARTED for step in result.test_steps):
         return Harm.UNFINISHED
     if result.restarted or result.own_down or max(result.outage_us, result.io_pause_us) > tcp_tolerance_us:
         return Harm.INTERRUPTED

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, msg, sentence_of, sentences, with_full_stop
 from designer.base.units import duration_text
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome
 from designer.engine.narration.lines import (
     cut_short_fact,
@@ -26,6 +27,7 @@ def result_text(design: Design, result: ActionResult) -> Message:
         return msg("Refused: {reason}.", reason=result.refusal)
     return sentences(
         _time_taken(result),
+        *(with_full_stop(step.text) for step in result.test_steps),
         *_moves(design, result),
         *_not_moved(design, result),
         _restarts(design, result),
@@ -40,7 +42,8 @@ def _time_taken(result: ActionResult) -> Message | None:
     if cut_short := cut_short_fact(result):
         return sentence_of(cut_short)
     is_unfinished = result.action.kind in {ActionKind.FAILOVER, ActionKind.PLANNED_FAILOVER} and bool(result.left_down)
-    if result.action.kind is ActionKind.WAIT or is_unfinished or not result.busy_us:
+    is_time_quoted = any(step.kind is StepKind.TEST_READY for step in result.test_steps)
+    if result.action.kind is ActionKind.WAIT or is_unfinished or is_time_quoted or not result.busy_us:
         return None
     return msg("Took {time}.", time=duration_text(result.busy_us))
 

@@ -5,6 +5,7 @@ The consequences for membership, storage and groups are scheduled as further eve
 
 from msgspec.structs import replace
 
+from designer.base.texts import Message, msg
 from designer.engine.cluster.isolation import end_quarantine, quarantined_nodes
 from designer.engine.cluster.membership import contact, force, regroup_if_needed, start_to_join
 from designer.engine.cluster.restart_policy import fault_resources, repair_resources
@@ -117,6 +118,22 @@ def repair(context: EventContext, losses: tuple[Loss, ...]) -> None:
         force(context, node_id)
 
 
+def clear_quarantine(context: EventContext, node_id: str) -> None:
+    """End a running node's quarantine, and let it join its cluster at once."""
+    _end_quarantines(context, frozenset({node_id}))
+    _follow_up(context, contact_changed=True)
+
+
+def why_not_cleared(context: EventContext, node_id: str) -> Message | None:
+    """Return why a node's quarantine cannot be cleared, as a clause, or None."""
+    name = context.plan.name(node_id)
+    if node_id not in quarantined_nodes(context.state):
+        return msg("{node} is not quarantined", node=name)
+    if context.state.node(node_id).condition is NodeCondition.DOWN:
+        return msg("{node} is not running", node=name)
+    return None
+
+
 def _start_nodes(context: EventContext, node_ids: frozenset[str], losses: tuple[Loss, ...]) -> bool:
     """Start the repaired nodes, and those that the ``losses`` start with prevent quorum.
 
@@ -132,7 +149,7 @@ def _start_nodes(context: EventContext, node_ids: frozenset[str], losses: tuple[
     for loss in losses:
         if loss.kind is LossKind.PREVENT_QUORUM:
             start_to_join(context, loss.id)
-    has_ended_quarantine = _clear_quarantine(context, node_ids & were_running)
+    has_ended_quarantine = _end_quarantines(context, node_ids & were_running)
     return bool(freed) or has_ended_quarantine
 
 
@@ -173,7 +190,7 @@ def _fail_over_paths(context: EventContext, before: Down) -> None:
         context.record(narration, phase=Phase.DETECT, subject=nodes[0], duration_us=time_us)
 
 
-def _clear_quarantine(context: EventContext, node_ids: frozenset[str]) -> bool:
+def _end_quarantines(context: EventContext, node_ids: frozenset[str]) -> bool:
     """End the quarantine of these running nodes manually; return whether any was quarantined."""
     cleared = sorted(node_ids & quarantined_nodes(context.state))
     for node_id in cleared:

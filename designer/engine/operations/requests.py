@@ -9,6 +9,7 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.state import CLUSTER, Phase
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.maintenance import explain_refused_action, explain_wait
+from designer.engine.operations.faults import clear_quarantine
 from designer.engine.operations.guest_power import shut_down_vm, start_vm
 from designer.engine.operations.maintenance import drain, evacuate, fail_all_back, move_volume_with_vms, resume
 from designer.engine.operations.movement import MOVE_KINDS, move_vm
@@ -44,6 +45,8 @@ def operate(context: EventContext, action: Action) -> None:
             (start_vm if is_vm else begin_start)(context, action.target)
         case ActionKind.VOTE:
             set_vote(context, action.target, action.vote or 0)
+        case ActionKind.CLEAR_QUARANTINE:
+            clear_quarantine(context, action.target)
         case ActionKind.MOVE_WITNESS:
             move_witness(context, action.target)
         case ActionKind.PREFER:

@@ -6,5 +6,6 @@ Each replicated VM has a copy in both clusters. One of them counts, and replicat
 way out with the sides exchanged.
 
 ``protection.py`` follows how far the replicas are behind, ``initial_copy.py`` makes them anew after a reversal, and
-``failover.py`` starts them. ``situation.py`` says what one state allows, for those modules and for ``rules.py``.
+``failover.py`` starts them. ``isolated_copies.py`` plays a test failover. ``situation.py`` says what one state allows,
+for those modules and for ``rules.py``.
 """

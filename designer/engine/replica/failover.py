@@ -32,6 +32,7 @@ from designer.engine.narration import replica as narration
 from designer.engine.narration.group import explain_boot, explain_running
 from designer.engine.narration.uplinks import explain_disconnected, unless_cut_off
 from designer.engine.narration.waiting import explain_planned_off
+from designer.engine.replica.isolated_copies import FailoverTest
 from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.protection import Protection
 from designer.engine.replica.situation import ReplicaSituation, is_serving
@@ -45,6 +46,7 @@ class ReplicaFailovers:
 
     def __init__(self, run: JoinedRun, protection: Protection) -> None:
         self._run, self._protection = run, protection
+        self.test = FailoverTest(run)
         self._queued: dict[str, Story] = {}
         """The VMs whose turn in the planned failover has not come."""
         self._stopping: dict[str, Story] = {}
@@ -66,6 +68,7 @@ class ReplicaFailovers:
         """Return a copy for a branch of the run, in which no failover is under way."""
         twin: ReplicaFailovers = with_own_collections(self)
         twin._run, twin._protection, twin._leaving = run, protection, run.same_side(self._leaving)
+        twin.test = FailoverTest(run)
         twin._old_copies = {vm_id: run.same_side(side) for vm_id, side in self._old_copies.items()}
         twin._known_waiting = {run.same_side(side): vm_ids for side, vm_ids in self._known_waiting.items()}
         twin._return_narrated = set(map(run.same_side, self._return_narrated))
@@ -145,6 +148,7 @@ class ReplicaFailovers:
 
     def _start_replicas(self, sender: Side, starts: Collection[ReplicaStart]) -> None:
         run = self._run
+        self.test.give_way_to_failover()
         lost = {start.vm: self._protection.lost_us(sender.vm(start.vm)) for start in starts if start.node}
         self._fail_unreached(sender, lost)
         with run.acting(sender) as context:

@@ -13,6 +13,7 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.state import CLUSTER, STANDBY_CLUSTER, ClusterState
 from designer.engine.narration import replica as narration
+from designer.engine.narration.isolated_copies import NO_TEST
 from designer.engine.operations.maintenance import NO_QUORUM, away_from_home, why_not_failed_back
 from designer.engine.operations.movement import why_not_cancelled
 from designer.engine.replica.joined import Side, replication_in
@@ -39,6 +40,10 @@ class TwoClusterRules(ActionRules):
     def refusal(self, state: ClusterState, action: Action) -> Message | None:
         situation = self._situation(state)
         match action.kind:
+            case ActionKind.TEST_FAILOVER:
+                reason = situation.why_not_tested()
+            case ActionKind.END_TEST:
+                reason = None if state.test_copies else NO_TEST
             case ActionKind.PLANNED_FAILOVER:
                 reason = _why_not_switched(situation)
             case ActionKind.FAILOVER:
@@ -83,6 +88,7 @@ class TwoClusterRules(ActionRules):
         return None if None in reasons else reasons[0]
 
     def _cluster_actions(self, state: ClusterState) -> Iterator[Action]:
+        yield Action(kind=ActionKind.END_TEST if state.test_copies else ActionKind.TEST_FAILOVER)
         yield Action(kind=ActionKind.PLANNED_FAILOVER)
         yield Action(kind=ActionKind.FAILOVER)
         replication = self._situation(state).replication

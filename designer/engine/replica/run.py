@@ -97,6 +97,8 @@ class TwoClusters:
             self._followed = outline
             self._protection.follow()
             self._failovers.follow()
+        if run.agenda.next_us != run.now_us:
+            self._failovers.test.follow()
         return self._new_steps()
 
     def continue_story(self) -> Iterable[Step]:
@@ -203,6 +205,10 @@ class TwoClusters:
         run, target = self._run, action.target
         if action.kind is ActionKind.REVERSE:
             self._protection.reverse()
+        elif action.kind is ActionKind.TEST_FAILOVER:
+            self._failovers.test.start()
+        elif action.kind is ActionKind.END_TEST:
+            self._failovers.test.end()
         elif action.kind in {ActionKind.SHUTDOWN, ActionKind.START}:
             if target in run.replicated and run.vm(target).condition is VmCondition.OFF:
                 self._protection.spare_log(target)

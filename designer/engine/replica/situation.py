@@ -25,10 +25,13 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.narration import replica as narration
+from designer.engine.narration.isolated_copies import TEST_RUNS
 from designer.engine.replica.joined import JoinedRun, Side, is_at_standby, replication_in
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.links import replica_mbit
 from designer.infrastructure.two_clusters.sizing import ReplicaLoad, replica_load
+from designer.resilience.cluster.admission import in_start_order
+from designer.resilience.failover.failover_test import why_no_test_failover
 from designer.resilience.failover.planned_off import not_failed_over
 from designer.resilience.failover.replica_failover import ReplicaStart, failover_starts, reaching_vms, replica_hosts
 from designer.resilience.network.link_quality import Quality, degraded_mbit
@@ -205,6 +208,50 @@ class ReplicaSituation:
         is_only_link_down = self.other(sender).quorum.active_members and not self.link_mbit
         return sender.direction.link_down if is_only_link_down else sender.direction.cannot_receive
 
+    # --- test failover ---
+
+    @cached_property
+    def tested_side(self) -> Side:
+        """The cluster whose VMs a test failover concerns: the primary, unless only the standby has any to test."""
+        is_reversed = not self._testable_ids(self.primary) and self._testable_ids(self.standby)
+        return self.standby if is_reversed else self.primary
+
+    @cached_property
+    def tested_ids(self) -> list[str]:
+        """The VMs that a test failover concerns, in start order."""
+        design = self._plan.design
+        return [vm.id for vm in in_start_order(design, design.vms_by_id(self._testable_ids(self.tested_side)))]
+
+    def _testable_ids(self, sender: Side) -> list[str]:
+        """Return the cluster's VMs that have a replica, except those whose tier relies on backup."""
+        with_replica = {vm.id for vm in self._clusters.recovered} - self.without_replica
+        return [vm.id for vm in self.vms_at(sender) if vm.id in with_replica]
+
+    @cached_property
+    def test_starts(self) -> tuple[ReplicaStart, ...]:
+        return self.starts(self.tested_side, self.tested_ids)
+
+    def why_not_tested(self) -> Message | None:
+        """Return why a test failover is refused, or None. It needs only the replicas, so their VMs may be down."""
+        clusters, replica = self._clusters, self.replication
+        sender = self.tested_side
+        receiver = self.other(sender)
+        is_regrouping = receiver.counts_votes and receiver.state.procedure_of(CLUSTER) is not None
+        reason = why_no_test_failover(self._plan.design) or _first_reason(
+            (bool(replica.test_copies), TEST_RUNS),
+            (not clusters.has_path, narration.NO_PATH),
+            (bool(replica.awaiting_turn or replica.switching), narration.FAILOVER_RUNS),
+            (not clusters.replicated, narration.NOTHING_REPLICATED),
+            (not clusters.recovered, narration.ALL_FROM_BACKUP),
+            (not self.tested_ids, narration.NO_REPLICA if replica.unreversed else narration.NOT_COPIED),
+            (is_regrouping, narration.BUSY),
+        )
+        if reason is not None:
+            return reason
+        if not receiver.quorum.active_members or not self.test_starts:
+            return self._why_without_hosts(sender)
+        return self.why_all_misfit(sender, self.test_starts)
+
     # --- planned failover ---
 
     @cached_property
@@ -265,6 +312,7 @@ class ReplicaSituation:
         return _first_reason(
             (not clusters.has_path, narration.NO_PATH),
             (bool(replica.awaiting_turn or replica.switching), narration.FAILOVER_RUNS),
+            (bool(replica.test_copies), TEST_RUNS),
             (any(vm.id in moving for vm in vms), narration.BUSY),
             (has_crashed and bool(self.load.log_limit_percent), narration.RESYNC_DUE),
             (bool(down), narration.VMS_DOWN),

@@ -11,7 +11,7 @@ from copy import replace
 from designer.base.lazy import cached_property
 from designer.base.texts import Message
 from designer.engine.kernel.outages import OutageStart, outages_ending
-from designer.engine.kernel.state import ON_A_NODE, ClusterState, Moved, Phase, VmCondition, VmState
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, CopyCondition, Moved, Phase, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
 from designer.engine.kernel.tracking.differences import changed_places
@@ -25,6 +25,9 @@ from designer.resilience.cluster.fault_syntax import LossKind
 _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
 _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
 _POWER = frozenset({ActionKind.SHUTDOWN, ActionKind.START})
+_TEST_RESULTS = frozenset(
+    {StepKind.TEST_COPIES_NOT_STARTED, StepKind.TEST_READY, StepKind.TEST_COPIES_LOST, StepKind.TEST_ENDED}
+)
 
 
 class PlannedOutages:
@@ -56,6 +59,7 @@ class _Tally:
         self.outages_us: dict[str, int] = {}
         self.moves: dict[str, RunOutcome] = {}
         self.reasons: dict[str, Message] = {}
+        self.test_steps: list[Step] = []
         self.booted: dict[str, None] = {}
         self.booting: set[str] = set()
         self.restart_outage_us = self.io_pause_us = 0
@@ -110,6 +114,8 @@ class _Tally:
             self.moves[step.subject] = RunOutcome.REFUSED
         if step.kind is StepKind.VOLUME_OWNER_CHANGED and not is_single_move:
             self.moves[step.subject] = RunOutcome.COMPLETED
+        if step.kind in _TEST_RESULTS:
+            self.test_steps.append(step)
         if step.pauses_io:
             self.io_pause_us = max(self.io_pause_us, step.duration_us)
         has_same_counters = step.state.writes is before.writes and step.state.replica is before.replica
@@ -156,6 +162,7 @@ class _Tally:
             planned_off_us=planned_off_us,
             protected_outage_us=max(protected_us, default=0),
             busy_us=(busy_until_us if cut_short_us is None else cut_short_us) - span.start_us,
+            test_steps=tuple(self.test_steps),
             is_cut_short=cut_short_us is not None,
             restart_outage_us=self.restart_outage_us,
             is_anything_left=_is_anything_left(span.action.kind, start, self.before, end),
@@ -263,6 +270,11 @@ class _OpenActions:
         for tally in self.tallies.values():
             if tally.power is not None:
                 tally.power.note(before, step)
+        is_test_harmed = step.kind in {StepKind.TEST_COPIES_LOST, StepKind.TEST_ENDED}
+        if is_test_harmed and _is_test_starting(before) and not _is_test_starting(step.state):
+            tests = (tally for tally in self.tallies.values() if tally.span.action.kind is ActionKind.TEST_FAILOVER)
+            accepted = [tally for tally in tests if tally.span.refusal is None]
+            accepted[-1].clock.note_interruption(step.time_us)
         is_only_action = len(self.tallies) == 1 and step.action in self.tallies
         for procedure in () if is_only_action else broken_off(before, step):
             if procedure.action is not None and procedure.action in self.tallies:
@@ -350,6 +362,10 @@ def results_of(
             under_way.note(state, steps[index])
             state = steps[index].state
     return [results[number] for number in range(done, len(spans))]
+
+
+def _is_test_starting(state: ClusterState) -> bool:
+    return any(copy.condition in {CopyCondition.WAITING, CopyCondition.STARTING} for copy in state.test_copies)
 
 
 def _with_true_cause(vm: VmState, blame: Counterfactuals) -> VmState:

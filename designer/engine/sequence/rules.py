@@ -12,8 +12,11 @@ from designer.base.texts import Message, without_full_stop
 from designer.engine.cluster.membership import why_not_forced
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext
+from designer.engine.kernel.queries import running_in_quarantine
 from designer.engine.kernel.state import CLUSTER, ClusterState
+from designer.engine.narration.isolated_copies import NO_TEST
 from designer.engine.operations.administration import MANUAL_OPERATIONS, why_rejected
+from designer.engine.operations.faults import why_not_cleared
 from designer.engine.operations.guest_power import why_vm_stays_off, why_vm_stays_on
 from designer.engine.operations.maintenance import (
     why_not_drained,
@@ -39,6 +42,7 @@ from designer.model.scenario import EVERY_MOVEMENT, MOVEMENT_KINDS, Action, Acti
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by, failing, parse_target
+from designer.resilience.failover.failover_test import why_no_test_failover
 
 USUAL_WAIT_MS = 20 * 60 * 1000
 
@@ -84,6 +88,10 @@ class ActionRules:
                 reason = why_vote_stays(context, target, action.vote or 0)
             case ActionKind.FAILBACK:
                 reason = why_not_failed_back(context)
+            case ActionKind.TEST_FAILOVER:
+                reason = why_no_test_failover(plan.design)
+            case ActionKind.END_TEST:
+                reason = NO_TEST
             case ActionKind.CANCEL:
                 reason = why_not_cancelled(context, None if target == EVERY_MOVEMENT else target)
             case ActionKind.FAIL | ActionKind.REPAIR:
@@ -104,6 +112,8 @@ class ActionRules:
             case LunPair():
                 yield from self._volume_actions(element)
             case Node():
+                if element.id in running_in_quarantine(state):
+                    yield Action(kind=ActionKind.CLEAR_QUARANTINE, target=element.id)
                 yield from _actions(element, ActionKind.DRAIN, ActionKind.RESUME, ActionKind.SHUTDOWN, ActionKind.START)
                 yield Action(
                     kind=ActionKind.VOTE, target=element.id, vote=0 if weight_of(self._plan, state, element.id) else 1
@@ -145,6 +155,7 @@ _REFUSALS = {
     ActionKind.DRAIN: why_not_drained,
     ActionKind.EVACUATE: why_not_evacuated,
     ActionKind.RESUME: why_not_resumed,
+    ActionKind.CLEAR_QUARANTINE: why_not_cleared,
     ActionKind.PREFER: why_not_preferred,
     ActionKind.MOVE_WITNESS: why_witness_stays,
 }

@@ -28,6 +28,7 @@ from designer.base.units import US_PER_MS
 from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_queue import Priority, QueuedEvent
 from designer.engine.kernel.events import Event, Refuse, WaitEnds
+from designer.engine.kernel.queries import seen_at
 from designer.engine.sequence.causes import OverlappingCauses
 from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, Rank
@@ -177,7 +178,7 @@ class Schedule:
         return self._causes.attributed(queued, self._clusters.state, under_way)
 
     def _open_span(self, action: Action, start_us: int, first_step: int) -> ActionSpan:
-        refusal = self._admit(action)
+        refusal = self._admit(action, start_us)
         earliest_end_us = start_us + (action.wait_ms or 0) * US_PER_MS
         span = ActionSpan(action, start_us, first_step, refusal, earliest_end_us, index=len(self.spans))
         span.entry_number = self._last_begun
@@ -185,11 +186,11 @@ class Schedule:
         self._open.append(span)
         return span
 
-    def _admit(self, action: Action) -> Message | None:
+    def _admit(self, action: Action, start_us: int) -> Message | None:
         """Prepare the clusters for an action, and return why they refuse it."""
         if not self._open:
             self._clusters.forget_moves()
-        return self._clusters.rules.refusal(self._clusters.state, action)
+        return self._clusters.rules.refusal(seen_at(self._clusters.state, start_us), action)
 
     def _close(self, step_count: int, *, until_us: int) -> None:
         now_us = self._clusters.now_us
@@ -223,7 +224,7 @@ class TimedSchedule(Schedule):
     def _may_begin(self, entry: Entry) -> bool:
         return self._is_ready_for(entry.event)
 
-    def _admit(self, action: Action) -> None:  # noqa: ARG002 - nothing is checked beforehand
+    def _admit(self, action: Action, start_us: int) -> None:  # noqa: ARG002 - nothing is checked beforehand
         return None
 
     @property

@@ -14,7 +14,7 @@ from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import duration_text
 from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.outages import OutageKind
-from designer.engine.kernel.queries import running_in_quarantine
+from designer.engine.kernel.queries import seen_at
 from designer.engine.kernel.state import VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
@@ -22,7 +22,7 @@ from designer.engine.narration.actions import action_title
 from designer.engine.narration.lines import lines_of
 from designer.engine.narration.names import Names, nodes_text, vms_text
 from designer.engine.narration.replica import lost_text, replica_warnings
-from designer.engine.status.facts import FactKind, FactReader, ReplicaGap, StateFact
+from designer.engine.status.facts import FactKind, FactReader, ReplicaGap, StateFact, running_test_count
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
 from designer.engine.status.run_status import RunStatus, status_of
@@ -50,16 +50,16 @@ class Ending(NamedTuple):
 
 def ending_of(design: Design, timeline: Timeline, *, with_causes: bool = True) -> Ending:
     """Word how the run has ended. ``with_causes`` quotes the actions with which the outages began."""
-    status = status_of(design, timeline.end)
+    status = status_of(design, seen_at(timeline.end, timeline.total_us))
     details = (
         *_lasting_outage(design, timeline, with_cause=with_causes),
         *_partner_texts(design, timeline),
         _longest_interruption(design, timeline, with_cause=with_causes),
         status.outdated_copy if status.lost_us == 0 else lost_text(status.lost_us),
+        _test_text(timeline),
         *_unfinished(design, timeline),
         *_off_as_planned(design, timeline),
         *status.faults,
-        *_quarantines_left(design, timeline),
         detour_text(design, timeline.start, timeline.end),
         _race_text(design, timeline),
         *replica_warnings(timeline.end.replica),
@@ -292,13 +292,19 @@ def _off_as_planned(design: Design, timeline: Timeline) -> Iterator[Message]:
         yield planned_off_text(len(timeline.planned_off))
 
 
-def _quarantines_left(design: Design, timeline: Timeline) -> Iterator[Message]:
-    """Say how much is left of each running node's quarantine, unless that reads the same as its whole length."""
-    for node_id, quarantine in running_in_quarantine(timeline.end).items():
-        length_us = quarantine.stages[0].duration_us
-        left = duration_text(quarantine.since_us + length_us - timeline.total_us)
-        if left != duration_text(length_us):
-            yield msg("The quarantine of {node} ends in {time}.", node=design.name_of(node_id), time=left)
+def _test_text(timeline: Timeline) -> Message | None:
+    """Say what the last test failover has shown; None without one whose copies have finished starting."""
+    for result in reversed(timeline.actions):
+        for step in result.test_steps:
+            if step.kind is StepKind.TEST_READY:
+                return msg_n(
+                    "In the test failover, {count} of {n} VM started within {time}.",
+                    "In the test failover, {count} of {n} VMs started within {time}.",
+                    len(step.state.test_copies),
+                    count=running_test_count(step.state),
+                    time=duration_text(step.time_us - result.start_us),
+                )
+    return None
 
 
 def _race_text(design: Design, timeline: Timeline) -> Message | None:

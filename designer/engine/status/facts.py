@@ -19,8 +19,10 @@ from designer.engine.kernel.state import (
     STANDBY_CLUSTER,
     Act,
     ClusterState,
+    CopyCondition,
     FabricCondition,
     GroupState,
+    IsolatedCopy,
     NodeCondition,
     NodeState,
     PairCondition,
@@ -283,6 +285,16 @@ def _down(loss: Loss, *, is_switched_off: bool = False) -> StateFact:
 def replica_backlog_mb(state: ClusterState) -> float:
     """Return the size of the changes that wait for the replicas. It grows at every step, so it is no fact."""
     return state.replica.backlog_mb[1] if state.replica is not None and state.replica.behind else 0
+
+
+def powered_test_copies(state: ClusterState) -> list[IsolatedCopy]:
+    """Return the test copies that boot or run. Those of a node that has just failed are noted only a step later."""
+    powered = (copy for copy in state.test_copies if copy.condition in {CopyCondition.STARTING, CopyCondition.RUNNING})
+    return [copy for copy in powered if state.node(copy.node).condition is not NodeCondition.DOWN]
+
+
+def running_test_count(state: ClusterState) -> int:
+    return sum(copy.condition is CopyCondition.RUNNING for copy in powered_test_copies(state))
 
 
 def is_failing_over(state: ClusterState, vm_id: str) -> bool:

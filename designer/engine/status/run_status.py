@@ -21,7 +21,15 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
 from designer.engine.narration.replica import backlog_text
-from designer.engine.status.facts import FactKind, FactReader, LostChanges, ReplicaGap, StateFact, replica_backlog_mb
+from designer.engine.status.facts import (
+    FactKind,
+    FactReader,
+    LostChanges,
+    ReplicaGap,
+    StateFact,
+    replica_backlog_mb,
+    running_test_count,
+)
 from designer.infrastructure.storage.access import is_witness_host_down
 from designer.infrastructure.storage.capacity.logs import log_volumes
 from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
@@ -275,6 +283,13 @@ class _StateFacts:
             yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", count)
         if backlog_mb := replica_backlog_mb(self._state):
             yield msg("The backlog is {size}.", size=backlog_text(backlog_mb / 1000))
+        if total := len(self._state.test_copies):
+            yield msg_n(
+                "A test failover is in progress, with {count} of {n} test copy running.",
+                "A test failover is in progress, with {count} of {n} test copies running.",
+                total,
+                count=running_test_count(self._state),
+            )
 
 
 def _grammatical_count(parts: list[Loss]) -> int:

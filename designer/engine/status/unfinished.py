@@ -7,6 +7,7 @@ is at home. So each action is judged by its aim in the final state, and by the a
 from collections.abc import Iterator
 
 from designer.engine.kernel.guest_status import GuestStatus, guest_status, is_running
+from designer.engine.kernel.queries import running_in_quarantine
 from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.status.facts import FactReader, ReplicaGap
@@ -23,7 +24,10 @@ def unfinished_actions(design: Design, timeline: Timeline) -> Iterator[ActionRes
     last_tries = {result.action.command: place for place, result in enumerate(results)}
     for place in sorted(last_tries.values()):
         result, later = results[place], results[place + 1 :]
-        if result.refusal is not None:
+        if result.refusal is not None and result.action.kind is ActionKind.END_TEST:
+            # The test was refused itself, or is over already.
+            is_over = bool(later) or any(earlier.action.kind is ActionKind.TEST_FAILOVER for earlier in results)
+        elif result.refusal is not None:
             is_over = bool(later) and _is_aim_reached(design, timeline.end, result.action)
         else:
             left = set(result.stayed).difference(*(other.moved for other in later))
@@ -57,6 +61,7 @@ def _is_aim_reached(design: Design, end: ClusterState, action: Action) -> bool:
         ActionKind.REPAIR: all_run,
         ActionKind.REVERSE: all(fact.detail is not ReplicaGap.UNREVERSED for fact in FactReader(design).facts(end)),
         ActionKind.CANCEL: True,
+        ActionKind.CLEAR_QUARANTINE: action.target not in running_in_quarantine(end),
     }
     if vms and action.kind in KINDS_WITH_DESTINATION:
         return vms[0].node == action.to

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from copy import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
-from designer.engine.kernel.queries import quarantine_obstacle
+from designer.engine.kernel.queries import quarantine_obstacle, seen_at
 from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, QuorumState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
@@ -95,7 +95,7 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
         has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.active_members)
         if not (old.active_members or (is_attempt and count.strongest is not None)):
             return None
-        quarantine = quarantine_obstacle(design, step.state, (node.id for node in cluster.nodes))
+        quarantine = quarantine_obstacle(design, seen_at(step.state, step.time_us), (node.id for node in cluster.nodes))
         stopped = _no_quorum_caption(cluster, count, has_run=has_run, has_quarantine=quarantine is not None)
         if quarantine is not None:
             stopped = replace(stopped, reason=sentences(with_full_stop(quarantine), stopped.reason))

@@ -6,7 +6,7 @@ from functools import partial
 
 from designer.base.texts import Message, msg, msg_n, with_full_stop, without_full_stop
 from designer.base.units import KIB_PER_MIB, US_PER_H, US_PER_MIN, US_PER_S, duration_text, memory_text
-from designer.engine.kernel.queries import quarantine_obstacle
+from designer.engine.kernel.queries import quarantine_obstacle, seen_at
 from designer.engine.kernel.state import NodeCondition, PartHealth, Waiting
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.lines import ScenarioLine, had_nothing_to_move
@@ -280,7 +280,8 @@ def _repaired(episodes: Episodes, remarks: _Remarks) -> Caption:
 
 def _quarantine_text(episodes: Episodes, remarks: _Remarks) -> Message | None:
     """Say which of the nodes that run again are still quarantined, and so do not join their cluster."""
-    quarantine = quarantine_obstacle(episodes.design, episodes.state(remarks[-1].step), _subjects(remarks))
+    step = episodes.step(remarks[-1].step)
+    quarantine = quarantine_obstacle(episodes.design, seen_at(step.state, step.time_us), _subjects(remarks))
     return None if quarantine is None else with_full_stop(quarantine)
 
 

@@ -1,7 +1,7 @@
 """Play one more failure on a branch of a run, with the steps of an administrator who repairs nothing.
 
-The administrator resumes nodes, forces quorum, promotes copies, fails over and starts waiting VMs, at the times that
-the design allows for a decision.
+The administrator resumes nodes, clears quarantines, forces quorum, promotes copies, fails over and starts waiting VMs,
+at the times that the design allows for a decision.
 
 While VMs are down already, the administrator has work to do without any further failure, and that may lose data. A
 failure's *own effect* is what it adds to this: more VMs left down, more data lost, or another kind of step.

@@ -25,6 +25,7 @@ def targets_of(design: Design, kind: ActionKind) -> tuple[Element, ...]:
         ActionKind.PREFER: design.arrays,
         ActionKind.DRAIN: design.nodes,
         ActionKind.VOTE: design.nodes,
+        ActionKind.CLEAR_QUARANTINE: design.nodes,
         ActionKind.EVACUATE: design.sites,
         ActionKind.RESUME: (*design.nodes, *design.sites),
     }

@@ -10,6 +10,7 @@ from tests.support.ledger.checks import (  # noqa: F401 - they register their ch
     closeup,
     ending,
     equipment,
+    failover_test,
     guests,
     quorum,
     quoted,

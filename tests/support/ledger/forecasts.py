@@ -15,7 +15,15 @@ from tests.support.ledger import readings
 from tests.support.ledger.ledger import Ledger
 from tests.support.operating import do
 
-_WITHOUT_REPAIR = ("resume ", "start ", "failover", "repair quorum:", "repair promote:", "repair vm:")
+_WITHOUT_REPAIR = (
+    "clear-quarantine",
+    "resume ",
+    "start ",
+    "failover",
+    "repair quorum:",
+    "repair promote:",
+    "repair vm:",
+)
 
 
 class Forecast(NamedTuple):
@@ -73,6 +81,7 @@ def _further_steps(state: ClusterState, down: set[str]) -> Iterator[str]:
     if not down:
         return
     yield from (f"resume {node_id}" for node_id in readings.paused_nodes(state))
+    yield from (f"clear-quarantine {node_id}" for node_id in readings.running_in_quarantine(state))
     running = (node.id for node in state.nodes if node.condition != "down")
     yield from (f"repair quorum:{node_id}" for node_id in running)
     yield from (f"start {vm_id}" for vm_id in sorted(down))

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from designer.base.texts import Message
 from tests.support.ledger import aims, readings
 from tests.support.ledger.checks.ending import ended_outages, lasting_outages
+from tests.support.ledger.checks.failover_test import copies_in
 from tests.support.ledger.checks.status import clusters_without_quorum, nodes_outside
 from tests.support.ledger.claims import Passage
 from tests.support.ledger.ledger import Ledger, Turn
@@ -67,6 +68,7 @@ def _left_to_narrate(ledger: Ledger) -> dict[str, tuple[set[str], tuple[str, ...
         "VMs that are shut down": (ledger.shut_down_cleanly(ledger.last), ("Shut down as planned",)),
         "a shutdown that was cut short": (set(readings.crashed_in_shutdown(end)), ("shutdown that was cut short",)),
         "a quarantined node": (set(readings.running_in_quarantine(end)), ("is quarantined",)),
+        "a test failover": (set(copies_in(end)), ("test failover is in progress",)),
         "a paused node": (readings.paused_nodes(end).keys() - dead, ("is paused.",)),
         "a node outside the cluster": (nodes_outside(ledger, ledger.last), ("is out of the cluster.",)),
         "the loss of quorum": (stopped - dead, ("no quorum", "is out of the cluster.")),

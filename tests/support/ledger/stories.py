@@ -28,6 +28,7 @@ _WEIGHTS = {
     "repair": 4,
     "drain": 3,
     "resume": 5,
+    "clear-quarantine": 12,
     "shutdown": 4,
     "start": 6,
     "migrate": 3,
@@ -35,6 +36,8 @@ _WEIGHTS = {
     "failback": 2,
     "wait": 3,
     "cancel": 3,
+    "test-failover": 8,
+    "end-test": 3,
     "planned-failover": 4,
     "failover": 6,
     "reverse": 6,
@@ -168,6 +171,7 @@ def _lines_beyond_the_menus(simulation: Simulation, chance: Random) -> list[str]
     lines.append(f"fail {part}; repair {part}@{chance.choice((2, 10, 25))}")
     flapping = f"node:{chance.choice(design.nodes).id}"
     lines.append("; ".join([f"fail {flapping}; repair {flapping}"] * 3))  # that ends in a quarantine
+    lines.append(chance.choice(("test-failover", "end-test", f"clear-quarantine {flapping.removeprefix('node:')}")))
     stopping = chance.choice(design.vms)
     lines.append(f"shutdown {stopping.id}; fail node:{simulation.state.vm(stopping.id).node}@5")
     first, second = (vm.id for vm in chance.sample(design.vms * 2, 2))

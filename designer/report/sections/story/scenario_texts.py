@@ -38,6 +38,8 @@ _MEANINGS = {
     ActionKind.RESUME: msg("Resuming brings the VMs back."),
     ActionKind.START: msg("The time for starting leaves out the servers' own boot."),
     ActionKind.FAILBACK: msg("Failing back returns the VMs to their usual servers."),
+    ActionKind.TEST_FAILOVER: msg("A test failover starts isolated copies of the VMs, which no user reaches."),
+    ActionKind.CLEAR_QUARANTINE: msg("A server that fails repeatedly is quarantined: the cluster does not use it."),
     ActionKind.REVERSE: msg("Reversing replication copies changes in the other direction."),
     ActionKind.VOTE: msg("The cluster runs while it has a majority of the votes."),
 }

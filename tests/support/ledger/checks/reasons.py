@@ -259,7 +259,8 @@ _OF_NODES: dict[str, _Holds] = {
     "{node} is not currently a cluster member": lambda claim, state: (
         _node(claim, state).id not in {*_known_members(state), *readings.running_in_quarantine(state)}
     ),
-    QUARANTINED: names_quarantine,
+    **dict.fromkeys(QUARANTINED, names_quarantine),
+    "{node} is not quarantined": lambda claim, state: _node(claim, state).id not in readings.quarantined_nodes(state),
     "{node} does not answer": _does_not_answer,
     "the Cluster Enabler service is not running on {node}": lambda claim, state: not _node(claim, state).enabler,
     "{node} is a single host, without a cluster": lambda claim, state: (

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from tests.support.ledger import aims, readings
 from tests.support.ledger.blame import Listing
+from tests.support.ledger.checks.failover_test import breaks_of_test_us
 from tests.support.ledger.claims import IN_CAPTIONS, IN_RESULTS, Claim, Place, checks
 from tests.support.ledger.ledger import Ledger, Span
 from tests.support.ledger.phrases import amount_of, expect, reads_as
@@ -64,7 +65,11 @@ def _has_part_in(claim: Claim, outage: Span) -> bool:
     crashes = _share(claim, attrgetter("crashes")).may
     if any(crash.subject == outage.subject and outage.holds_in(crash.first) for crash in crashes):
         return True
-    recoveries = (turn for turn in claim.turns if turn.action.kind in {"repair", "start", "failover", "resume"})
+    recoveries = (
+        turn
+        for turn in claim.turns
+        if turn.action.kind in {"repair", "start", "failover", "resume", "clear-quarantine"}
+    )
     return any(claim.blame.changes_end(turn, outage) for turn in recoveries)
 
 
@@ -171,6 +176,8 @@ def cut_short(claim: Claim) -> None:
     if turn.action.kind in aims.MOVING:
         expect(any(aims.has_left_something(ledger, each) for each in claim.turns), "it left nothing behind")
         ends_us = _last_ends_of_moves_us(claim)
+    elif turn.action.kind == "test-failover":
+        ends_us = breaks_of_test_us(ledger, turn.first, claim.last)
     elif lost_us := {aims.target_lost_us(ledger, each) for each in claim.turns} - {None}:
         ends_us = lost_us
     else:
@@ -400,7 +407,7 @@ def _left_down(claim: Claim) -> Share:
             continue
         is_new = outage.first > claim.passage.first
         causes = claim.blame.causes(outage, _OUTAGES) if is_new and company else own if is_new else set()
-        is_aimed_at = kind in {"wait", "repair", "start", "failover", "resume"}
+        is_aimed_at = kind in {"wait", "repair", "start", "failover", "resume", "clear-quarantine"}
         is_hindered = kind == "fail" and company and outage.subject not in claim.blame.down_without(claim.turns[0])
         if is_new and causes <= own:
             share.must.append(outage)

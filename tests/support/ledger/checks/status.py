@@ -8,7 +8,7 @@ from tests.support.ledger.parts import MORE, parts_named, pieces_of
 from tests.support.ledger.phrases import expect, reads_as
 
 _AT_EITHER_END = (Place.OPENING, *AT_THE_END)
-QUARANTINED = "{nodes} runs, but is quarantined for {time} after leaving the cluster"
+QUARANTINED = ("{nodes} runs, but is quarantined", "{nodes} runs, but is quarantined for another {time}")
 
 
 def _expect_running(claim: Claim, count: int) -> None:
@@ -167,29 +167,37 @@ def out_of_cluster(claim: Claim) -> None:
 
 
 def names_quarantine(claim: Claim, state: ClusterState) -> bool:
-    """Whether the nodes run and are quarantined, for as long as the design says."""
-    length_us = claim.ledger.design.cluster.resiliency.quarantine_s * 10**6
-    nodes = claim.listed("nodes", "nodes")
-    return (
-        bool(nodes.count)
-        and nodes.is_between((), readings.running_in_quarantine(state))
-        and reads_as(claim["time"], length_us)
-    )
+    """Whether the nodes run and are quarantined. A time is what is left of the longest of their quarantines."""
+    ledger, nodes = claim.ledger, claim.listed("nodes", "nodes")
+    if not (nodes.count and nodes.is_between((), readings.running_in_quarantine(state))):
+        return False
+    if not claim.has("time"):
+        return True
+    index = next(index for index in (*claim.moments, claim.last) if ledger.states[index] is state)
+    is_at_the_end = claim.passage.place in AT_THE_END and not claim.moments
+    now_us = ledger.end_us if is_at_the_end else ledger.times_us[index]
+    spans = (span for span in ledger.spans(readings.quarantined_nodes) if span.holds_in(index))
+    since_us = max(span.start_us for span in spans if span.subject in nodes.named)
+    return reads_as(claim["time"], since_us + ledger.design.cluster.resiliency.quarantine_s * 10**6 - now_us)
 
 
-@checks((*AT_THE_END, Place.CAPTION), QUARANTINED)
+@checks((*AT_THE_END, Place.CAPTION), *QUARANTINED)
 def runs_in_quarantine(claim: Claim) -> None:
     expect(names_quarantine(claim, claim.state), "no such quarantine holds")
     if claim.passage.place is not Place.CAPTION:
         claim.expect_names("nodes", "nodes", readings.running_in_quarantine(claim.state))
 
 
-@checks(AT_THE_END, "The quarantine of {node} ends in {time}.")
-def quarantine_left(claim: Claim) -> None:
+@checks((Place.CAPTION,), "The quarantine of {node} ends", "An administrator ends the quarantine of {node}")
+def quarantine_ends(claim: Claim) -> None:
     ledger, node_id = claim.ledger, claim.id_of("node", "nodes")
-    length_us = ledger.design.cluster.resiliency.quarantine_s * 10**6
-    lasting = (span for span in ledger.spans(readings.quarantined_nodes) if not span.is_over)
-    claim.expect_time(*(length_us - span.length_us for span in lasting if span.subject == node_id))
+    spans = (span for span in ledger.spans(readings.quarantined_nodes) if span.subject == node_id)
+    steps = [index for index in claim.steps("quarantine-ended") if ledger.subjects[index] == node_id]
+    expect(steps, "no quarantine ends")
+    ended = [span for span in spans if span.end_us == ledger.times_us[steps[0]]]
+    expect(ended, "it is still quarantined")
+    has_elapsed = ended[0].length_us == ledger.design.cluster.resiliency.quarantine_s * 10**6
+    expect(has_elapsed != ("administrator" in claim.message.text), "it ends in the other way")
 
 
 @checks(AT_THE_END, "Quorum is forced on {nodes}.")

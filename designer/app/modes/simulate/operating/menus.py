@@ -20,7 +20,15 @@ from designer.model.site import Site
 
 _LONGEST_LIST = 24
 """A longer list of elements is cut into submenus, so that it fits a small screen."""
-_BETWEEN_CLUSTERS = frozenset({ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER, ActionKind.REVERSE})
+_BETWEEN_CLUSTERS = frozenset(
+    {
+        ActionKind.TEST_FAILOVER,
+        ActionKind.END_TEST,
+        ActionKind.PLANNED_FAILOVER,
+        ActionKind.FAILOVER,
+        ActionKind.REVERSE,
+    }
+)
 
 
 class ActionMenus:

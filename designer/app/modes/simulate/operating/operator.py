@@ -19,6 +19,7 @@ from designer.app.modes.simulate.views.film_screen import FilmScreen
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Point
+from designer.engine.kernel.queries import seen_at
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.sequence.rules import USUAL_WAIT_MS
 from designer.engine.simulation import rules_for
@@ -85,7 +86,8 @@ class Operator(QObject):
         if self._run is None:
             return None
         design, timeline = self._run
-        state = timeline.state_after(min(self._playback.cue.step, len(timeline.steps) - 1))
+        cue = self._playback.cue
+        state = seen_at(timeline.state_after(min(cue.step, len(timeline.steps) - 1)), cue.time_us)
         if self._choices is None or self._choices.design is not design:
             self._choices = StateChoices(design, rules_for(design), FaultTargets(design), state)
         elif self._choices.state is not state:

@@ -30,7 +30,7 @@ _TIME = re.compile(r"(?:^|\s)(?P<number>\d{1,11}(?:[.,]\d{1,6})?)\s*(?P<unit>[a-
 _WORD = re.compile(r"\w+")
 _MS_PER_UNIT = {"ms": 1, "m": 60_000, "h": 3_600_000, "s": 1000, "d": 86_400_000}
 """Milliseconds by the first letters of a unit, which English and Czech share."""
-_UNSIMULATED_WORDS = msg_in("search words", "restore backup ransomware encryption test")
+_UNSIMULATED_WORDS = msg_in("search words", "restore backup ransomware encryption")
 _SHORTEST_KEYWORD = 4
 _USUAL_UNITS = ("m", "h", "s")
 
@@ -84,6 +84,8 @@ class ActionSearch:
             for element_id in self._best_named(names, words):
                 yield from self._entries_of(element_id)
         yield from self._combined
+        if words:  # a design without a test failover has no menu entry for it, but says why when asked
+            yield self._entry(self._choices.plain(Action(kind=ActionKind.TEST_FAILOVER)))
 
     def _titled_exactly(self, words: Sequence[str]) -> list[_Entry]:
         """Return the choices whose title has the whole words that follow the verb, the shortest title first.
@@ -153,7 +155,7 @@ class ActionSearch:
         return " ".join(map(self._context.text, words))
 
     def asks_for_unsimulated(self, query: str) -> bool:
-        """Whether the query seems to ask for what is not simulated: a restore, ransomware or a test failover."""
+        """Whether the query seems to ask for what is not simulated: a restore or ransomware."""
         known = _folded(self._context.text(_UNSIMULATED_WORDS)).split()
         typed = (word for word in _folded(query).split() if len(word) >= _SHORTEST_KEYWORD)
         return any(keyword.startswith(word) for word in typed for keyword in known)

@@ -142,9 +142,7 @@ class ThenDialog(Dialog):
     def _hint_for(self, choice: Choice | None) -> Message | str:
         if self._finder.asks_for_unsimulated(self.search.text()):
             attack = attack_on(self._choices.design)
-            return sentences(
-                msg("Restores, ransomware and test failovers are not simulated."), attack.sentence if attack else None
-            )
+            return sentences(msg("Restores and ransomware are not simulated."), attack.sentence if attack else None)
         if choice is None:
             return msg("No available action has these words.")
         if choice.action.kind is ActionKind.WAIT:

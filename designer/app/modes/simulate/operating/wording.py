@@ -16,6 +16,7 @@ _VERBS = {
     ActionKind.DRAIN: msg_in("menu of an element", "Drain"),
     ActionKind.EVACUATE: msg_in("menu of an element", "Evacuate"),
     ActionKind.RESUME: msg_in("menu of an element", "Resume"),
+    ActionKind.CLEAR_QUARANTINE: msg_in("menu of an element", "Clear its quarantine"),
     ActionKind.SHUTDOWN: msg_in("menu of an element", "Shut down"),
     ActionKind.START: msg_in("menu of an element", "Start"),
 }
