@@ -24,9 +24,9 @@ def design():
 
 
 def with_room_for_one_vm_each(design):
+    """Give the standby nodes 7 GiB. Each VM has 4 GiB."""
     for node in design.nodes_in("site-s"):
-        spare_mib = node.available_mib - design.vms[0].memory.startup_mib * 3 // 2
-        design = changed(design, "nodes", node.id, memory_mib=node.memory_mib - spare_mib)
+        design = changed(design, "nodes", node.id, memory_mib=7 * 1024)
     return design
 
 
