@@ -137,7 +137,11 @@ def _phases(timeline: Timeline, passages: Sequence[Passage]) -> Iterator[FilmPha
         topic = passage.lead.topic
         phase = None if topic in IN_PHASES_OF_THE_ENGINE else PHASES.get(topic, phase)
         if topic is Topic.RECORDED and timeline.steps[passage.lead.step].phase is Phase.MANUAL:
-            phase = FilmPhase.ADMINISTRATOR
+            is_test = timeline.steps[passage.lead.step].kind in {
+                StepKind.TEST_STARTED,
+                StepKind.TEST_COPIES_NOT_STARTED,
+            }
+            phase = FilmPhase.TEST if is_test else FilmPhase.ADMINISTRATOR
         yield from (phase or timeline.steps[index].phase for index in passage.indices)
 
 

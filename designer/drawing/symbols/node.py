@@ -231,7 +231,7 @@ def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
     elif look.is_paused:
         text, role, ground = _PAUSED, Role.PENDING, Role.PANEL
     elif look.test_count:
-        text, role, ground = isolated_copy_texts(look.test_count)[-1], Role.PRIMARY, Role.PANEL
+        return _test_label(look.test_count, front, lettering)
     else:
         return _usual_label(look, front, lettering)
     if look.health is Health.DOWN:  # the cross is in the middle
@@ -239,6 +239,15 @@ def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
     else:
         start, end = front.x + 1.8 * front.height, label_end(front)
     return _if_it_fits(pill(lettering, text, Point(end, front.centre.y), role=role, ground=ground), front, start)
+
+
+def _test_label(count: int, front: Rect, lettering: Lettering) -> Pill | None:
+    at = Point(label_end(front), front.centre.y)
+    for text in isolated_copy_texts(count):
+        label = pill(lettering, text, at, role=Role.PRIMARY, ground=Role.PANEL)
+        if _if_it_fits(label, front, front.x + _GAP):
+            return label
+    return None
 
 
 def _usual_label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:

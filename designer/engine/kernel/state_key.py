@@ -51,7 +51,7 @@ AGES = frozenset(
 """Timestamp fields that are read again, and are hashed as ages."""
 
 REPORT_ONLY_FIELDS: dict[type, frozenset[str]] = {
-    ClusterState: frozenset({"moved"}),
+    ClusterState: frozenset({"moved", "seen_at_us"}),
     QuorumState: frozenset({"by_hand"}),
     VmState: frozenset({"down_since_us", "outage_us", "restarted", "held_us"}),
 }

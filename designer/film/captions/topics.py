@@ -162,6 +162,7 @@ class FilmPhase(StrEnum):
     QUORUM = "quorum"
     WAITING = "waiting"
     ADMINISTRATOR = "administrator"
+    TEST = "test"
     START = "start"
     RECOVERY = "recovery"
     SHUTDOWN = "shutdown"

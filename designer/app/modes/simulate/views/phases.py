@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from types import MappingProxyType
 
-from designer.base.texts import Message, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.state import Phase
 from designer.film.captions.topics import FilmPhase
@@ -22,6 +22,7 @@ PHASE_NAMES: Mapping[str, Message] = MappingProxyType(
         FilmPhase.QUORUM: msg_in("phase", "Quorum"),
         FilmPhase.WAITING: msg_in("phase", "Waiting for nodes"),
         FilmPhase.ADMINISTRATOR: msg_in("phase", "Manual intervention"),
+        FilmPhase.TEST: msg("Test failover"),
         FilmPhase.RECOVERY: msg_in("phase", "Recovery"),
         FilmPhase.START: msg_in("phase", "VMs start"),
         FilmPhase.SHUTDOWN: msg_in("phase", "VMs shut down"),
@@ -56,6 +57,7 @@ PHASE_ROLES: Mapping[str, Role] = MappingProxyType(
         FilmPhase.QUORUM: Role.THIRD,
         FilmPhase.WAITING: Role.PENDING,
         FilmPhase.ADMINISTRATOR: Role.OFFLINE,
+        FilmPhase.TEST: Role.PRIMARY,
         FilmPhase.RECOVERY: Role.ONLINE,
         FilmPhase.START: Role.ONLINE,
         Phase.REPLICATION: Role.REPLICATION,
