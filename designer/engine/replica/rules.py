@@ -88,12 +88,12 @@ class TwoClusterRules(ActionRules):
         return None if None in reasons else reasons[0]
 
     def _cluster_actions(self, state: ClusterState) -> Iterator[Action]:
-        yield Action(kind=ActionKind.END_TEST if state.test_copies else ActionKind.TEST_FAILOVER)
         yield Action(kind=ActionKind.PLANNED_FAILOVER)
         yield Action(kind=ActionKind.FAILOVER)
         replication = self._situation(state).replication
         if replication.unreversed or not replication.at_standby:
             yield Action(kind=ActionKind.REVERSE)  # after a planned failover it would do nothing
+        yield Action(kind=ActionKind.END_TEST if state.test_copies else ActionKind.TEST_FAILOVER)
         yield from super()._cluster_actions(state)
 
     def _element_actions(self, state: ClusterState, element: Element) -> Iterator[Action]:

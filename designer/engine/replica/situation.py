@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan, down_of
-from designer.engine.kernel.queries import case_of, has_storage, pause_obstacle, votes_of
+from designer.engine.kernel.queries import case_of, has_storage, pause_obstacle, running_in_quarantine, votes_of
 from designer.engine.kernel.state import (
     CLUSTER,
     MOVEMENTS,
@@ -101,7 +101,8 @@ class ReplicaSituation:
         plan, state = self.other(sender).plan, self.other(sender).state
         condition, quorum = case_of(plan, state).before, plan.count(votes_of(state), plan.down(state))
         hosts = replica_hosts(self._clusters, condition, quorum, plan.design)
-        open_nodes = [node.id for node in state.nodes if node.accepts_groups]
+        quarantined = running_in_quarantine(state)
+        open_nodes = [node.id for node in state.nodes if node.accepts_groups and node.id not in quarantined]
         allowed = {}
         for vm_id in vm_ids:
             group = plan.group(vm_id)

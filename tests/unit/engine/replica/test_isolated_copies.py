@@ -82,6 +82,12 @@ def test_the_copies_of_a_standby_node_go_down_with_it_and_do_not_restart(design,
     assert {copy.node for copy in condition_in(design, timeline.end).test_copies.values()} == {"s2"}
 
 
+def test_a_quarantined_node_gets_no_copy(design):
+    timeline = played(design, *("fail node:s1", "repair node:s1") * 3, "test-failover")
+
+    assert list(running_copies(timeline.end).values()) == ["s2"] * 4
+
+
 def test_a_copy_gives_its_memory_to_a_real_vm(design):
     small = with_room_for_one_vm_each(changed(design, "vms", "vm-04", node="s1", replicated=False, luns=()))
 
