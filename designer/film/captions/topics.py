@@ -189,6 +189,7 @@ class FilmPhase(StrEnum):
     QUORUM = "quorum"
     WAITING = "waiting"
     ADMINISTRATOR = "administrator"
+    TEST = "test"
     START = "start"
     RECOVERY = "recovery"
     SHUTDOWN = "shutdown"
