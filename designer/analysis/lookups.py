@@ -15,8 +15,7 @@ from designer.model.set_values import is_fixed
 from designer.model.site import Site, SiteRole
 from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.planning.arithmetic.packing import whole_tib_in_gib
-from designer.planning.sizing.array_need import needed_gib
+from designer.planning.sizing.array_need import ordered_gib
 
 
 def cluster_sites(design: Design) -> tuple[Site, ...]:
@@ -112,14 +111,6 @@ def networks_with(design: Design, role: NetworkRole) -> tuple[str, ...]:
 
 def ids(elements: Iterable[Element]) -> tuple[str, ...]:
     return tuple(element.id for element in elements)
-
-
-def ordered_gib(design: Design, array: Array) -> int:
-    """Return the capacity that a price is for: the entered one, or else the planned one if it holds the volumes."""
-    if array.usable_gib is not None:
-        return array.usable_gib
-    least_gib = needed_gib(design, array)
-    return array.planned_gib if array.planned_gib >= least_gib else whole_tib_in_gib(least_gib)
 
 
 def sized_gib(design: Design, array: Array) -> int:

@@ -4,15 +4,13 @@ from collections.abc import Iterable
 from copy import replace
 from math import inf
 
-from designer.infrastructure.backup.mirrors import is_mirrored
 from designer.infrastructure.storage.failover_table import DataLoss
-from designer.infrastructure.storage.pool_repair import lost_stores
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.infrastructure.two_clusters.sizing import schedule_of
-from designer.model.array import LunPair, ReplicationMode
+from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.reference import limits
-from designer.model.workload import VirtualMachine
+from designer.planning.restoring.lost_disks import has_lost_disks
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down
@@ -40,7 +38,7 @@ def lost_time_s(design: Design, ending: Verdict) -> float:
 def loses_only_copy(design: Design, vm_ids: Iterable[str], after: Condition) -> bool:
     """Whether a site or an array is lost with the only current disks of one of these VMs."""
     loses_storage = bool(after.down.sites or after.down.arrays)
-    return loses_storage and any(has_lost_disks(design, design.vm(vm_id), after) for vm_id in vm_ids)
+    return loses_storage and any(has_lost_disks(design, design.vm(vm_id), after.down) for vm_id in vm_ids)
 
 
 def replica_lag_s(design: Design, verdict: Verdict) -> float:
@@ -51,16 +49,3 @@ def replica_lag_s(design: Design, verdict: Verdict) -> float:
         intervals = (schedule_of(clusters_of(design).settings, vm).interval_s for vm in losing)
         load = replace(load, interval_s=max(intervals, default=load.interval_s))
     return load.rpo_s
-
-
-def has_lost_disks(design: Design, vm: VirtualMachine, after: Condition) -> bool:
-    """Whether no current copy of one of the VM's disks is left. A VM without a LUN has them on its node."""
-    if not vm.luns:
-        return design.node(vm.node).site in after.down.sites
-    lost = lost_stores(design, after.down)
-    return not all(_has_current_copy(lun, lost) for lun in map(design.lun, vm.luns))
-
-
-def _has_current_copy(lun: LunPair, lost: frozenset[str]) -> bool:
-    left = lun.arrays - lost
-    return bool(left) if is_mirrored(lun) else lun.writable_array in left

@@ -5,15 +5,18 @@ with the figures. ``designer.film.replay`` plays its event in the engine, and ad
 """
 
 from collections.abc import Collection
+from copy import replace
 from math import inf
 
 from msgspec import Struct
 
 from designer.assessment.effect import Effect
+from designer.assessment.ransomware import ransomware_story
 from designer.assessment.recovery import Means, Recovery
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.tiers import tier_groups
+from designer.resilience.cluster.action_targets import RANSOMWARE_ATTACK
 from designer.resilience.cluster.fault_syntax import format_target, parse_target
 
 _WRITING = Action(kind=ActionKind.WAIT, wait_ms=60_000)
@@ -23,8 +26,8 @@ _WRITING = Action(kind=ActionKind.WAIT, wait_ms=60_000)
 class ReplayableResult(Struct, frozen=True):
     """What an event does to the VMs ``vms`` at today's load.
 
-    ``actions`` cause the event; there are none if the engine cannot play the result, as with a restore. ``off_count``
-    of the VMs stay off. ``downtime_s`` is the longest downtime of the others, and None if VMs stop and none of them
+    ``actions`` cause the event; there are none if the engine cannot play the result, as with a restore onto new
+    hardware. ``off_count`` of the VMs stay off. ``downtime_s`` is the longest downtime of the others, and None if VMs stop and none of them
     comes back. ``loses_data`` is also true if the only copy of a disk is lost with its site or array.
     """
 
@@ -35,6 +38,8 @@ class ReplayableResult(Struct, frozen=True):
     loses_data: bool = False
     needs_administrator: bool = False
     """Whether an administrator must act after a failure. Those steps are not among the ``actions``."""
+    needs_restore: bool = False
+    """Whether a restore from backup follows the failure. It is not among the ``actions`` either."""
 
 
 def failure_result(design: Design, failure: Effect, tiers: Collection[str] = ()) -> ReplayableResult:
@@ -55,11 +60,30 @@ def failure_result(design: Design, failure: Effect, tiers: Collection[str] = ())
     )
 
 
-def restore_result(vms: tuple[str, ...], recovery: Recovery) -> ReplayableResult:
-    """Return the result of a recovery from backup, which has no scenario."""
-    is_restored = recovery.means is Means.RESTORE and recovery.time_s < inf
-    downtime_s = recovery.time_s if is_restored else None
-    return ReplayableResult((), vms, downtime_s, off_count=0 if is_restored else recovery.count, loses_data=True)
+def restore_result(
+    design: Design, failure: Effect, recovery: Recovery, tiers: Collection[str] = ()
+) -> ReplayableResult:
+    """Return the result of a failure after which VMs are restored. It has no scenario if they need new hardware."""
+    effect = failure.of_tiers(tiers) if tiers else failure
+    restore = effect.restore
+    if restore is None or any(tier.needs_hardware for tier in restore.tiers):
+        return ReplayableResult((), vms_of_tiers(design, tiers), recovery.time_s, loses_data=True)
+    result = failure_result(design, failure, tiers)
+    return replace(
+        result,
+        downtime_s=max(recovery.time_s, result.downtime_s or 0),
+        off_count=result.off_count - len(restore.vms),
+        loses_data=True,
+        needs_restore=True,
+    )
+
+
+def attack_result(design: Design, recovery: Recovery) -> ReplayableResult:
+    """Return the result of ransomware, with the restore if there is one."""
+    vms = vms_of_tiers(design, ())
+    if recovery.means is Means.RESTORE and recovery.time_s < inf:
+        return ReplayableResult(ransomware_story(design), vms, recovery.time_s, loses_data=True)
+    return ReplayableResult((RANSOMWARE_ATTACK,), vms, None, off_count=recovery.count, loses_data=True)
 
 
 def vms_of_tiers(design: Design, tiers: Collection[str]) -> tuple[str, ...]:

@@ -31,6 +31,7 @@ from designer.assessment.worst_case_texts import other_failure_note
 from designer.base.texts import Message, as_message, msg, msg_in, msg_n
 from designer.infrastructure.storage.failover_table import DataLoss
 from designer.model.design import Design
+from designer.resilience.cluster.action_targets import RANSOMWARE_ATTACK
 from designer.resilience.evaluation.configured_off import configured_off_note
 
 DOES_NOT_APPLY = msg("This event does not apply to the design.")
@@ -78,9 +79,11 @@ def attack_answer(attack: Attack | None) -> OverviewAnswer:
         return blank_answer(msg("No backup policy is stated."))
     if attack.recovery.means is Means.LOST:
         loss = msg("all data can be lost")
-        return OverviewAnswer(msg("No backup is safe"), attack.explanation, loss, Judgement.BAD, loss=loss)
+        return OverviewAnswer(
+            msg("No backup is safe"), attack.explanation, loss, Judgement.BAD, RANSOMWARE_ATTACK.target, loss
+        )
     note = joined(outage_cell(attack.recovery), attack.reach)
-    return OverviewAnswer(RESTORE, attack.explanation, note, Judgement.DOUBTFUL)
+    return OverviewAnswer(RESTORE, attack.explanation, note, Judgement.DOUBTFUL, RANSOMWARE_ATTACK.target)
 
 
 def kept_data_note(effect: Effect) -> Message | None:

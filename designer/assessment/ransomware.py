@@ -9,9 +9,11 @@ from designer.assessment.recovery import Certainty, LostData, Means, Recovery, r
 from designer.assessment.recovery_texts import outage_cell
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.infrastructure.backup.encryption import encryption_of
-from designer.infrastructure.backup.plan import Repository
+from designer.infrastructure.backup.plan import Repository, backup_plan
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
+from designer.model.scenario import Action
+from designer.resilience.cluster.action_targets import RANSOMWARE_ATTACK, RESTORE_ALL
 
 RANSOMWARE = msg("Ransomware")
 
@@ -58,3 +60,11 @@ def attack_on(design: Design) -> Attack | None:
         )
     source = encryption.restore.source
     return Attack(recovery, sentences(survival, time), sentences(bound, loss), reach, source, alternative)
+
+
+def ransomware_story(design: Design) -> tuple[Action, ...]:
+    """Return the actions that play an attack and the restore after it; none without a backup policy.
+
+    If no backup is safe, the story ends with the refusal that says so.
+    """
+    return () if backup_plan(design) is None else (RANSOMWARE_ATTACK, RESTORE_ALL)

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from designer.analysis.lookups import ordered_gib
 from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import gib_text, rate_text
 from designer.model.array import Array, model_name
@@ -24,6 +23,7 @@ from designer.planning.network.fabrics import (
     san_ports,
 )
 from designer.planning.network.routing import Router, router_of
+from designer.planning.sizing.array_need import ordered_gib
 from designer.planning.sizing.listed import is_listed_array, is_listed_server
 
 _FIBRE_CHANNEL = "Fibre Channel"

@@ -6,7 +6,6 @@ from collections.abc import Callable, Hashable, Iterable
 from msgspec import Struct
 
 from designer.analysis.by_architecture import analysis_of
-from designer.analysis.lookups import ordered_gib
 from designer.base.texts import Message, msg
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.infrastructure.two_clusters.own_disks import mirrored_gib, own_disks_gib
@@ -24,7 +23,7 @@ from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, PEER_
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
 from designer.planning.network.gateways import fcip_gateways
 from designer.planning.network.switching import fitting_port_count
-from designer.planning.sizing.array_need import needed_gib
+from designer.planning.sizing.array_need import needed_gib, ordered_gib
 
 _UPLINK_AND_ROUTE = 2
 _CABLE = "cable"

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator
 from copy import replace
 
 from designer.analysis.by_architecture import analysis_of
-from designer.analysis.lookups import ordered_gib
 from designer.analysis.rules.products import fitting_product
 from designer.base.grouping import group_by
 from designer.base.texts import Message, as_message, msg, msg_n, with_aside, with_commas
@@ -61,6 +60,7 @@ from designer.planning.network.circuit_speeds import bandwidth_text, ordered_cir
 from designer.planning.network.fabrics import FabricSwitch, fabric_switches
 from designer.planning.network.gateways import fcip_gateways
 from designer.planning.network.host_ports import node_port_mbit, sold_nic_mbit
+from designer.planning.sizing.array_need import ordered_gib
 from designer.planning.sizing.distance import is_own_fibre
 
 FABRIC, MEDIATOR, OWN_DISKS, WITNESS_LINK = "fabric", "mediator", "own-disks", "witness-link"

@@ -13,6 +13,7 @@ A ``Simulation`` can be continued, so an action at the end of a scenario costs o
 ``sequence`` says when each action begins, whether it is allowed, and what came of it.
 ``operations`` reacts to faults and requests, ``cluster`` is the Cluster service, and ``transfer`` times what crosses
 the links. ``narration`` words the steps, ``replica`` joins the runs of two clusters, and ``verify`` checks the engine.
+``backup`` plays ransomware and restores on top of one cluster or two.
 
 A live migration passes through these modules:
 

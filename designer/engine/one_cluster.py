@@ -1,20 +1,22 @@
 """Run a design that is a single cluster: give each event to the reducer, and queue what it schedules."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.copying import with_own_collections
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import EventQueue, Priority, QueuedEvent
 from designer.engine.kernel.events import EvaluateStorage
 from designer.engine.kernel.safety import Violation, violations
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Step
+from designer.engine.sequence.clusters import Occasion, VmOperation
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.settled import has_settled
-from designer.engine.step import react
+from designer.engine.step import EventResult, carry_out, react
 from designer.infrastructure.storage.pair import COPYING
 from designer.model.design import Design
 from designer.resilience.failover.planned_off import off_as_planned
@@ -55,7 +57,15 @@ class OneCluster:
 
     def handle(self, entry: QueuedEvent) -> Iterable[Step]:
         self.now_us = entry.time_us
-        effect = react(self.plan, self.state, entry, self._next_n)
+        return self._take(react(self.plan, self.state, entry, self._next_n))
+
+    def apply(self, occasion: Occasion, operation: VmOperation, vm_ids: Sequence[str]) -> Iterable[Step]:
+        self.now_us = occasion.time_us
+        context = EventContext(self.plan, self.state, now_us=self.now_us, next_n=self._next_n, cause=None)
+        context.action = occasion.action
+        return self._take(carry_out(context, lambda context: operation(context, vm_ids)))
+
+    def _take(self, effect: EventResult) -> Iterable[Step]:
         self.state = effect.state
         for call in effect.calls:
             self.agenda.enter(call.time_us, call.priority, call.event, call.cause, action=call.action)

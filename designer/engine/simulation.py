@@ -19,6 +19,8 @@ from functools import partial
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
+from designer.engine.backup.rules import BackupRules
+from designer.engine.backup.run import WithBackup
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.events import WaitEnds
 from designer.engine.kernel.safety import Violation
@@ -43,7 +45,8 @@ STEP_LIMIT = 1_000_000
 
 def rules_for(design: Design) -> ActionRules:
     """Return the rules that say which actions any state of a run of this design allows."""
-    return ActionRules(Plan(design)) if design.replica is None else TwoClusterRules(design)
+    plan = Plan(design)
+    return BackupRules(plan, ActionRules(plan) if design.replica is None else TwoClusterRules(design))
 
 
 class Simulation:
@@ -67,8 +70,8 @@ class Simulation:
 
     def _new_clusters(self, last_action_us: int | None = None) -> RunningClusters:
         if self.design.replica is None:
-            return OneCluster(self.design, self._begins_at_min)
-        return TwoClusters(self.design, self._begins_at_min, last_action_us)
+            return WithBackup(OneCluster(self.design, self._begins_at_min))
+        return WithBackup(TwoClusters(self.design, self._begins_at_min, last_action_us))
 
     @property
     def state(self) -> ClusterState:

@@ -1,5 +1,7 @@
 """The pure reducer of the simulation: state and event in; steps, new state and scheduled events out."""
 
+from collections.abc import Callable
+
 from msgspec import Struct
 
 from designer.engine.cluster.hosted_witness import follow_witness_host
@@ -85,12 +87,24 @@ def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> E
             cancel_on_request(context, vm)
         case EndIoPause(luns, time_us):
             end_io_pause(context, luns, time_us)
-    follow_witness_host(context, state)
-    begin_io_pauses(context, state)
-    share_bandwidth(context, state)
+    _follow(context, state)
     if is_evaluation and context.state is state and not (context.steps or context.calls):
         plan.idle_states[entry.event] = entry.time_us, state
     return EventResult(context.state, tuple(context.steps), tuple(context.calls))
+
+
+def carry_out(context: EventContext, operation: Callable[[EventContext], None]) -> EventResult:
+    """Apply an operation that no event of the cluster stands for, such as the start of restored VMs."""
+    before = context.state
+    operation(context)
+    _follow(context, before)
+    return EventResult(context.state, tuple(context.steps), tuple(context.calls))
+
+
+def _follow(context: EventContext, before: ClusterState) -> None:
+    follow_witness_host(context, before)
+    begin_io_pauses(context, before)
+    share_bandwidth(context, before)
 
 
 def _is_idle(plan: Plan, state: ClusterState, entry: QueuedEvent) -> bool:

@@ -4,16 +4,15 @@ from collections.abc import Collection, Hashable
 from copy import replace
 from operator import is_
 
-from designer.analysis.figures.restores import vms_without_copy
 from designer.base.memoize import memoize
-from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.compile import down_of, failed_in
 from designer.engine.kernel.state import ClusterState
 from designer.engine.status.facts import faulty_resources
 from designer.infrastructure.topology.down import Down
 from designer.model.design import Design
 from designer.model.services import services_of
 from designer.model.tiers import is_from_backup
-from designer.resilience.cluster.condition import at_start
+from designer.planning.restoring.lost_disks import has_lost_storage, vms_without_copy
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
 
 _SETS = (
@@ -105,12 +104,18 @@ def without_working_copy(design: Design, state: ClusterState, vm_ids: Collection
 
     A site or an array that is only switched off keeps its data, and so does a service while one member has its disks.
     """
-    return _without_copy(design, _failed_in(state), vm_ids)
+    failed = failed_in(state)
+    new_vms = frozenset() if state.backup is None else state.backup.new_vms.intersection(vm_ids)
+    lost = _without_copy(design, failed, vm_ids) - new_vms
+    for vm_id in new_vms:
+        if has_lost_storage(design, design.site_by_node[state.vm(vm_id).node], failed):
+            lost.add(vm_id)
+    return lost
 
 
 def has_lost_protected_vm(design: Design, state: ClusterState) -> bool:
     """Whether any VM is :func:`without_working_copy` although its tier does not rely on backup."""
-    return _loses_protected_vm(design, _failed_in(state))
+    return _loses_protected_vm(design, failed_in(state))
 
 
 @memoize(same=is_)
@@ -118,19 +123,12 @@ def _loses_protected_vm(design: Design, failed: Down) -> bool:
     return bool(_without_copy(design, failed, [vm.id for vm in design.vms if not is_from_backup(design, vm)]))
 
 
-def _failed_in(state: ClusterState) -> Down:
-    down = down_of(state)
-    off = {part.id for part in (*state.sites, *state.arrays) if part.is_switched_off}
-    return replace(down, sites=down.sites - off, arrays=down.arrays - off)
-
-
 def _without_copy(design: Design, failed: Down, vm_ids: Collection[str]) -> set[str]:
     if not (vm_ids and (failed.sites or failed.arrays)):
         return set()
-    after = replace(at_start(design), down=failed)
-    lost = vms_without_copy(design, vm_ids, after)
+    lost = vms_without_copy(design, vm_ids, failed)
     for service in services_of(design):
         member_ids = {vm.id for vm in service.members}
-        if member_ids & lost and vms_without_copy(design, member_ids, after) != member_ids:
+        if member_ids & lost and vms_without_copy(design, member_ids, failed) != member_ids:
             lost -= member_ids
     return lost

@@ -38,6 +38,7 @@ from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import KINDS_WITH_DESTINATION, LONGEST_MS, MOST_ACTIONS, Action, ActionKind, Scenario
+from designer.resilience.cluster.action_targets import RESTORE_ALL
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.cluster.second_site import nodes_near_data
@@ -261,6 +262,7 @@ class _Administrator:
             yield from self._switch_on()
             yield from self._repair()
         yield from self.recoveries()
+        yield self._plain(RESTORE_ALL)  # it includes the decision time
         yield self._start_waiting_vms(with_configured_off=True)
         # Restore the equipment and the second copy.
         yield from self._switch_on()

@@ -59,6 +59,7 @@ class ActionKind(StrEnum):
     RESUME = "resume"
     SHUTDOWN = "shutdown"
     START = "start"
+    RESTORE = "restore"
     FAILBACK = "failback"
     PLANNED_FAILOVER = "planned-failover"
     FAILOVER = "failover"
@@ -69,10 +70,14 @@ class ActionKind(StrEnum):
 
 EVERY_MOVEMENT = "movement"
 """Cancel target that means all running and queued migrations."""
+EVERY_VM = "all"
+"""Restore target that means all VMs that are encrypted or have lost their disks."""
 
 FAULT_KINDS = frozenset({ActionKind.FAIL, ActionKind.REPAIR})
 """The kinds whose target is a fault expression, not an id."""
-RECOVERIES = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME})
+RECOVERIES = frozenset(
+    {ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME, ActionKind.RESTORE}
+)
 """The kinds that can end an outage which another action has caused."""
 KINDS_WITH_DESTINATION = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE, ActionKind.MOVE_VOLUME})
 KINDS_WITHOUT_TARGET = frozenset(

@@ -10,7 +10,7 @@ from math import inf
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_kind
-from designer.assessment.event_result import ReplayableResult, failure_result, restore_result, vms_of_tiers
+from designer.assessment.event_result import ReplayableResult, failure_result, restore_result
 from designer.assessment.outcome_words import left_out_note, stop_text
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, loss_note, means_cell, outage_cell
@@ -112,9 +112,9 @@ def others_by_hand(recovery: Recovery) -> Message | None:
 
 def _shown_by(design: Design, of_all: WorstCase, event: str, figures: FailureFigures) -> ReplayableResult:
     recovery = figures.recovery
-    if recovery is not None and recovery.means is Means.RESTORE and recovery.time_s < inf:
-        return restore_result(vms_of_tiers(design, figures.tiers), recovery)
     failure = next(effect for effect in of_all.effects if effect.event == event)
+    if recovery is not None and recovery.means is Means.RESTORE and recovery.time_s < inf:
+        return restore_result(design, failure, recovery, figures.tiers)
     return failure_result(design, failure, figures.tiers)
 
 

@@ -17,7 +17,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.assessment.event_result import failure_result, restore_result, vms_of_tiers
+from designer.assessment.event_result import attack_result, failure_result
 from designer.assessment.ransomware import RANSOMWARE, Attack, attack_on
 from designer.assessment.recovery import Certainty, LostData, Means
 from designer.assessment.recovery_texts import loss_cell, outage_cell
@@ -152,7 +152,7 @@ def ransomware_row(variant: Assessment) -> RequirementRow | None:
     recovery = attack.recovery
     row = RequirementRow(RowId.RANSOMWARE, RANSOMWARE, NO_TARGET, msg("no backup is safe"), kind="lost")
     row = replace(row, detail=msg("all data can be lost"), figures=failure_figures(variant.design, recovery))
-    row = replace(row, shown_by=restore_result(vms_of_tiers(variant.design, ()), recovery))
+    row = replace(row, shown_by=attack_result(variant.design, recovery))
     if recovery.means is Means.LOST:
         findings = analyse(variant.design, variant.today)
         if any(finding.rule == _NO_SAFE_BACKUP_RULE and finding.waived for finding in findings):

@@ -25,6 +25,12 @@ class VmStatus(StrEnum):
     OFFLINE = "offline"
     FAILED = "failed"
     UNREACHABLE = "unreachable"
+    ENCRYPTED = "encrypted"
+    RESTORING = "restoring"
+
+
+OF_DAMAGED_VMS = frozenset({VmStatus.ENCRYPTED, VmStatus.RESTORING})
+"""Only a run with ransomware or a restore has these states."""
 
 
 class Health(StrEnum):
@@ -63,6 +69,8 @@ STATUS_ROLE: Mapping[VmStatus, Role] = MappingProxyType(
         VmStatus.OFFLINE: Role.OFFLINE,
         VmStatus.FAILED: Role.FAILED,
         VmStatus.UNREACHABLE: Role.PENDING,
+        VmStatus.ENCRYPTED: Role.FAILED,
+        VmStatus.RESTORING: Role.PENDING,
     }
 )
 STATUS_LETTER: Mapping[VmStatus, str] = MappingProxyType(
@@ -73,6 +81,8 @@ STATUS_LETTER: Mapping[VmStatus, str] = MappingProxyType(
         VmStatus.OFFLINE: "O",
         VmStatus.FAILED: "F",
         VmStatus.UNREACHABLE: "U",
+        VmStatus.ENCRYPTED: "E",
+        VmStatus.RESTORING: "B",
     }
 )
 """The letter of each state, not translated; the legend explains it."""
@@ -93,6 +103,10 @@ def status_name(status: VmStatus) -> Message:
             return msg_in("state of a VM", "failed")
         case VmStatus.UNREACHABLE:
             return msg_in("state of a VM", "unreachable")
+        case VmStatus.ENCRYPTED:
+            return msg_in("state of a VM", "encrypted")
+        case VmStatus.RESTORING:
+            return msg_in("state of a VM", "being restored")
 
 
 class VmDisplayState(Struct, frozen=True):

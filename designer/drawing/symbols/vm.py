@@ -10,7 +10,7 @@ from designer.drawing.graphics.geometry import Point, Rect, Transform, circle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card, dot, line
-from designer.drawing.symbols.display_state import STATUS_LETTER, STATUS_ROLE, VmStatus
+from designer.drawing.symbols.display_state import OF_DAMAGED_VMS, STATUS_LETTER, STATUS_ROLE, VmStatus
 from designer.drawing.symbols.icons import SIZE, folder_icon, gear_icon, table_icon
 from designer.drawing.symbols.vm_mark import vm_mark
 from designer.model.workload import WorkloadKind
@@ -49,7 +49,7 @@ class ChipLook(Struct, frozen=True):
 def chip(look: ChipLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a chip with its corner at the origin."""
     role = Role.PRIMARY if look.moving or look.ghost else STATUS_ROLE[look.status]
-    quiet = look.status in {VmStatus.OFFLINE, VmStatus.FAILED} or look.ghost
+    quiet = look.status in {VmStatus.OFFLINE, VmStatus.FAILED, *OF_DAMAGED_VMS} or look.ghost
     outline = Stroke(role, 1.6 if look.moving else 1.0, _GHOST_DASH if quiet else ())
     height = look.height or chip_height(lettering)
     left, right = text_margins(lettering)
@@ -115,7 +115,7 @@ def kind_icon(kind: WorkloadKind, left: Point, role: Role = Role.TEXT) -> tuple[
 
 def state_dot(lettering: Lettering, centre: Point, status: VmStatus) -> tuple[Mark, ...]:
     """Draw a state's letter on a disc (running, pending, paused) or in a ring (any other)."""
-    if lettering.least:
+    if lettering.least or status in OF_DAMAGED_VMS:
         return (_state_sign(centre, _RADIUS, status),)
     role = STATUS_ROLE[status]
     full = status in {VmStatus.RUNNING, VmStatus.PENDING, VmStatus.PAUSED}

@@ -1,12 +1,31 @@
 """The sign of a VM's state, where a letter would be too small. Each state has its own shape."""
 
-from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rectangle, rounded_rectangle
+from designer.drawing.graphics.geometry import Path, Point, Rect, joined, polyline, rectangle, rounded_rectangle
 from designer.drawing.graphics.marks import Mark, area, line
 from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 
+_Shape = tuple[tuple[tuple[float, float], ...], ...]
+"""Polygons in a unit square."""
+_PADLOCK: _Shape = (
+    ((0.05, 0.45), (0.95, 0.45), (0.95, 1), (0.05, 1)),
+    (
+        (0.2, 0.45),
+        (0.2, 0.15),
+        (0.35, 0),
+        (0.65, 0),
+        (0.8, 0.15),
+        (0.8, 0.45),
+        (0.64, 0.45),
+        (0.64, 0.17),
+        (0.36, 0.17),
+        (0.36, 0.45),
+    ),
+)
+_DOWN_ARROW: _Shape = (((0.33, 0), (0.67, 0), (0.67, 0.45), (1, 0.45), (0.5, 1), (0, 0.45), (0.33, 0.45)),)
+
 
 def vm_mark(status: VmStatus, size: float) -> Mark:
-    """Draw a state in a square at the origin: a square, triangle, pause sign, hollow square, cross or diamond."""
+    """Draw a state in a square at the origin, such as a triangle, a pause sign, a cross or a padlock."""
     box, role = Rect(0, 0, size, size), STATUS_ROLE[status]
     match status:
         case VmStatus.RUNNING:
@@ -26,3 +45,11 @@ def vm_mark(status: VmStatus, size: float) -> Mark:
             near, far = size * 0.12, size * 0.88
             arms = ((Point(near, near), Point(far, far)), (Point(near, far), Point(far, near)))
             return line(joined(polyline(arm) for arm in arms), role, size / 5)
+        case VmStatus.ENCRYPTED:
+            return area(_outline(_PADLOCK, size), role)
+        case VmStatus.RESTORING:
+            return area(_outline(_DOWN_ARROW, size), role)
+
+
+def _outline(parts: _Shape, size: float) -> Path:
+    return joined(polyline([Point(x * size, y * size) for x, y in part], closed=True) for part in parts)

@@ -20,6 +20,8 @@ _COUNTED = (
     (VmStatus.PENDING, msg_in("count of VMs", "starting")),
     (VmStatus.PAUSED, msg_in("count of VMs", "paused")),
     (VmStatus.UNREACHABLE, msg_in("count of VMs", "unreachable")),
+    (VmStatus.RESTORING, msg_in("count of VMs", "being restored")),
+    (VmStatus.ENCRYPTED, msg_in("count of VMs", "encrypted")),
     (VmStatus.FAILED, msg_in("count of VMs", "down")),
     (VmStatus.OFFLINE, msg_in("count of VMs", "off as planned")),
 )

@@ -10,7 +10,7 @@ from functools import partial
 
 from msgspec import Struct
 
-from designer.analysis.lookups import ordered_gib, sized_gib
+from designer.analysis.lookups import sized_gib
 from designer.base.texts import Message, msg, msg_n, with_commas, with_label, yes_or_no
 from designer.base.units import capacity_text, duration_text, gib_text, microseconds, milliseconds_text, rate_text
 from designer.editing.hardware.size_texts import size_text, times_text
@@ -34,6 +34,7 @@ from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text, circuit_mbit
 from designer.planning.platforms import configured_platform
 from designer.planning.repository_boxes import repository_boxes
+from designer.planning.sizing.array_need import ordered_gib
 from designer.planning.storage_choice import storage_choice_of
 from designer.resilience.cluster.votes import has_preferred_site, lower_priority_node
 

@@ -1,5 +1,6 @@
 """Compile a design into a run's lookup tables (``Plan``) and its initial state. Layout is not read."""
 
+import copy
 from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from operator import attrgetter
@@ -411,6 +412,13 @@ def down_of(state: ClusterState) -> Down:
         mediator=state.mediator_down,
         mediator_missed=state.mediator_missed,
     )
+
+
+def failed_in(state: ClusterState) -> Down:
+    """Return :func:`down_of` the state without the sites and arrays that are only switched off, and keep their data."""
+    down = down_of(state)
+    off = {part.id for part in (*state.sites, *state.arrays) if part.is_switched_off}
+    return copy.replace(down, sites=down.sites - off, arrays=down.arrays - off)
 
 
 def _failed_ids(parts: tuple[PartState, ...]) -> frozenset[str]:

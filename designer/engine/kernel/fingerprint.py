@@ -18,9 +18,9 @@ from designer.engine.kernel.tracking.differences import changed_places
 
 _COLLECTIONS = ("nodes", "arrays", "fabrics", "sites", "links", "pairs", "writes", "groups", "vms", "procedures")
 _NESTED = ("witness", "quorum", "moved", "degraded", "replica", "share_host")
-_NOT_PLAIN = {*_COLLECTIONS, *_NESTED, "queued_moves"}
+_NOT_PLAIN = {*_COLLECTIONS, *_NESTED, "queued_moves", "backup"}
 _REPORTING_FIELDS = frozenset(
-    {"action", "down_by", "held_us", "ran_alone", "took_outdated"}
+    {"action", "down_by", "held_us", "ran_alone", "took_outdated", "data"}
     | {"at_standby", "awaiting_turn", "switching", "clusters"}
 )
 """The fields of a state's parts that only report, or repeat what the rest says."""

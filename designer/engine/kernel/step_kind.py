@@ -174,6 +174,18 @@ class StepKind(StrEnum):
     VOLUME_RESUMED = "volume-resumed"
     VOLUME_OWNER_CHANGED = "volume-owner-changed"
 
+    # Ransomware and restores
+    DATA_ENCRYPTED = "data-encrypted"
+    MIRROR_ENCRYPTED = "mirror-encrypted"
+    REPLICAS_ENCRYPTED = "replicas-encrypted"
+    BACKUPS_ATTACKED = "backups-attacked"
+    RESTORE_PREPARED = "restore-prepared"
+    TURNED_OFF_FOR_RESTORE = "turned-off-for-restore"
+    RESTORE_LACKS_ROOM = "restore-lacks-room"
+    RESTORE_STARTED = "restore-started"
+    DATA_RESTORED = "data-restored"
+    RESTORE_ABORTED = "restore-aborted"
+
     # Pools
     POOL_DEGRADED = "pool-degraded"
     POOL_OFFLINE = "pool-offline"

@@ -7,7 +7,7 @@ from designer.base.units import US_PER_MIN, US_PER_MS, duration_text, exact_dura
 from designer.engine.narration.names import volumes_text
 from designer.infrastructure.storage.pair import handled_together
 from designer.model.design import Design
-from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
+from designer.model.scenario import EVERY_MOVEMENT, EVERY_VM, FAULT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, parse_target, without_race
 
 
@@ -17,6 +17,8 @@ def action_title(design: Design, action: Action) -> Message:
         return _fault_title(design, action)
     if action.kind is ActionKind.CANCEL and action.target == EVERY_MOVEMENT:
         return msg("Cancel all migrations")
+    if action.kind is ActionKind.RESTORE and action.target == EVERY_VM:
+        return msg("Restore the VMs from backup")
     if action.kind is ActionKind.MOVE_WITNESS:
         return _witness_title(design, action.target)
     name, node = design.name_of(action.target), design.name_of(action.to or "")
@@ -35,6 +37,7 @@ def action_title(design: Design, action: Action) -> Message:
         ActionKind.RESUME: msg("Resume {element}", element=name),
         ActionKind.SHUTDOWN: msg("Shut down {element}", element=name),
         ActionKind.START: msg("Start {element}", element=name),
+        ActionKind.RESTORE: msg("Restore {name} from backup", name=name),
         ActionKind.FAILBACK: msg("Fail the VMs back"),
         ActionKind.PLANNED_FAILOVER: msg("Planned failover"),
         ActionKind.FAILOVER: msg("Fail over to the replicas"),
@@ -78,6 +81,8 @@ def _fault_title(design: Design, action: Action) -> Message:
     if action.kind is ActionKind.FAIL:
         if kinds == {LossKind.PAIR}:
             return msg("Suspend the replication of {volumes}", volumes=_pairs_text(design, losses))
+        if kinds == {LossKind.RANSOMWARE}:
+            return msg("Ransomware attack")
         what = describe(design, instants)
         return what if kinds == {LossKind.RACE} else msg("Failure: {what}", what=what)
     return _repair_title(design, without_race(instants))

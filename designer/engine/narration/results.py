@@ -77,6 +77,8 @@ def _restarts(design: Design, result: ActionResult) -> Message | None:
     what = vms_text(design, result.restarted)
     if result.action.kind is ActionKind.START:
         return msg("Started: {what}.", what=what)
+    if result.action.kind is ActionKind.RESTORE:
+        return msg("Restored and started: {what}.", what=what)
     return msg("Restarted: {what}.", what=what)
 
 

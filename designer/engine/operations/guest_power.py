@@ -116,7 +116,7 @@ def why_vm_stays_off(context: EventContext, vm_id: str) -> Message | None:
     if vm.is_held_off:
         return msg("{node} cannot run it", node=context.plan.name(vm.node))
     if group is None:
-        return _why_not_booted(context, vm_id)
+        return why_not_booted(context, vm_id)
     if not context.state.quorum.active_members:
         return msg("the cluster has no quorum")
     if unsettled := regroup_obstacle(context.plan, context.state):
@@ -126,7 +126,7 @@ def why_vm_stays_off(context: EventContext, vm_id: str) -> Message | None:
     return None if _host_for(context, vm_id) else _why_without_host(context, vm_id)
 
 
-def _why_not_booted(context: EventContext, vm_id: str) -> Message | None:
+def why_not_booted(context: EventContext, vm_id: str) -> Message | None:
     """Return why a VM without a cluster group cannot boot, or None if it can.
 
     It needs only its own node, whether or not that is a cluster member.
@@ -175,7 +175,7 @@ def start_vm(context: EventContext, vm_id: str) -> None:
 
 
 def boot_vm(context: EventContext, vm_id: str) -> None:
-    """Boot a VM that has no cluster group."""
+    """Boot a VM where it is. It has no cluster group, or has just been restored."""
     node_id = context.vm(vm_id).node
     stages = (
         Stage(Phase.RESTART, Act.START_GUEST, context.plan.start_us(vm_id)),
@@ -185,9 +185,9 @@ def boot_vm(context: EventContext, vm_id: str) -> None:
 
 
 def start_guest(context: EventContext, procedure: Procedure, stage: Stage) -> None:
-    """Handle the stage in which a VM without a cluster group begins to boot."""
+    """Handle the stage in which the VM of :func:`boot_vm` begins to boot."""
     plan, vm = context.plan, context.vm(procedure.subject)
-    if vm.condition in ON_A_NODE or _why_not_booted(context, vm.id) is not None:
+    if vm.condition in ON_A_NODE or why_not_booted(context, vm.id) is not None:
         context.drop(procedure)  # a failure at this very instant
         return
     context.vm_does(vm.id, VmTrigger.BOOT)
@@ -197,10 +197,11 @@ def start_guest(context: EventContext, procedure: Procedure, stage: Stage) -> No
 
 
 def end_guest_start(context: EventContext, procedure: Procedure, stage: Stage) -> None:
-    """Handle the stage in which a VM without a cluster group has booted and runs."""
+    """Handle the stage in which the VM of :func:`boot_vm` has booted and runs."""
     plan, vm = context.plan, context.vm(procedure.subject)
     if vm.condition is not VmCondition.STARTING:
         return  # it has crashed meanwhile
+    context.resources_do(vm.id, ResourceTrigger.BRING_ONLINE, ResourceTrigger.REPORT_ONLINE)
     context.vm_does(vm.id, VmTrigger.RUNNING)
     outage_us = context.now_us - (vm.down_since_us or 0)
     narration = explain_running(plan.name(vm.id), plan.name(vm.node), outage_us, kept_us=None)

@@ -24,6 +24,7 @@ from designer.engine.kernel.state import (
     Phase,
     ProcedureKind,
     VmCondition,
+    VmData,
     VmState,
     Waiting,
 )
@@ -269,7 +270,8 @@ class ReplicaFailovers:
                 words, time_us = narration.explain_last_changes(name), stages.last_changes_us
                 context.record(words, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
             yield stages.last_changes_us
-        if not sender.vm(vm_id).is_held_off or vm_id not in self._protection.reachable:
+        is_ready = sender.vm(vm_id).is_held_off and sender.vm(vm_id).data is VmData.SOUND
+        if not is_ready or vm_id not in self._protection.reachable:
             self._turn_back(sender, vm_id)
             return
         self._protection.hand_over((vm_id,), sender)
@@ -307,7 +309,8 @@ class ReplicaFailovers:
         if not boots_on_its_host:
             self._end_switching(vm_id)
         with run.acting(sender) as context:
-            context.put_vm(replace(context.vm(vm_id), is_held_off=False))
+            vm = context.vm(vm_id)
+            context.put_vm(replace(vm, is_held_off=vm.data is not VmData.SOUND))
             context.conclude(vm_id, RunOutcome.FAILED)
             context.record(narration.explain_turned_back(run.design.name_of(vm_id)), phase=Phase.RESTART, subject=vm_id)
             context.reevaluate(parts=False)
@@ -419,6 +422,7 @@ def _hold_off(context: EventContext, vm_id: str) -> None:
 def _take_over(context: EventContext, old: VmState) -> None:
     """Let a replica run in the place of the ``old`` copy. What befell it when it last ran here is forgotten."""
     replica = VmState(old.id, context.vm(old.id).node, VmCondition.OFF, 0, restarted=old.restarted)
+    replica = replace(replica, data=old.data, is_held_off=old.data is not VmData.SOUND)
     context.put_vm(replace(replica, down_since_us=old.down_since_us, down_by=old.down_by, outage_us=old.outage_us))
     if (group := context.group(old.id)) is not None:
         context.put_group(GroupState(group.id, group.vm, group.owner, group.resources))

@@ -1,8 +1,10 @@
 """Run a scenario on two clusters: give each event to the cluster that it concerns."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from copy import replace
+from functools import partial
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import down_of
@@ -36,9 +38,10 @@ from designer.engine.replica.joined import JoinedRun, Side, replication_in
 from designer.engine.replica.protection import PROTECTIONS
 from designer.engine.replica.rules import TwoClusterRules, cancelling_sides, failback_sides
 from designer.engine.replica.situation import ReplicaSituation
+from designer.engine.sequence.clusters import Occasion, VmOperation
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.settled import has_settled
-from designer.engine.step import react
+from designer.engine.step import carry_out, react
 from designer.infrastructure.two_clusters.clusters import is_single_host
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind
@@ -109,6 +112,18 @@ class TwoClusters:
         self._protection.pass_time()
         self._handle(entry)
         self._follow_lent_witness(entry)
+        return self._new_steps()
+
+    def apply(self, occasion: Occasion, operation: VmOperation, vm_ids: Sequence[str]) -> Iterable[Step]:
+        run = self._run
+        run.now_us, run.action = occasion
+        self._protection.pass_time()
+        by_side = group_by(vm_ids, run.side_of) or {run.primary: ()}
+        for side, own in by_side.items():
+            with run.acting(side) as context:
+                carry_out(context, partial(_with_vms, operation, own))
+        if vm_ids:
+            self._followed = ()
         return self._new_steps()
 
     def _new_steps(self) -> Iterator[Step]:
@@ -325,3 +340,7 @@ class TwoClusters:
                 side.plan.name(subject), reason, is_vm=subject in side.plan.vms.keys() - side.plan.roles
             )
             context.record(words, phase=Phase.PRE_CHECK, subject=subject)
+
+
+def _with_vms(operation: VmOperation, vm_ids: Sequence[str], context: EventContext) -> None:
+    operation(context, vm_ids)

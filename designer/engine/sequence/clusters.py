@@ -1,9 +1,10 @@
 """What a simulation needs of the cluster, or the two clusters, that it runs on."""
 
-from collections.abc import Iterable
-from typing import Protocol
+from collections.abc import Callable, Iterable, Sequence
+from typing import NamedTuple, Protocol
 
 from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import EventQueue, QueuedEvent
 from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.state import ClusterState
@@ -54,3 +55,23 @@ class RunningClusters(Protocol):
         """Return the VMs that stay off as their tier plans, in any state of the run."""
 
     def violations(self, before: ClusterState, step: Step) -> tuple[Violation, ...]: ...
+
+
+class Occasion(NamedTuple):
+    """A time, and the index of the action from which what then happens follows."""
+
+    time_us: int
+    action: int | None
+
+
+VmOperation = Callable[[EventContext, Sequence[str]], None]
+"""Changes these VMs in the cluster that has them."""
+
+
+class Clusters(RunningClusters, Protocol):
+    """The clusters without their backup, which acts on them from outside."""
+
+    def branch(self) -> Clusters: ...
+
+    def apply(self, occasion: Occasion, operation: VmOperation, vm_ids: Sequence[str]) -> Iterable[Step]:
+        """Carry out the operation in each cluster that has some of the VMs, or else in the first."""

@@ -110,6 +110,9 @@ def _check_kind(kind: ActionKind, instants: tuple[Instant, ...]) -> None:
                     target=str(loss),
                 ),
             )
+        if kind is ActionKind.REPAIR and loss.kind is LossKind.RANSOMWARE:
+            text = msg("Ransomware cannot be repaired. Use the action “restore all”.")
+            raise SimulationRefused("ransomware-is-no-repair", text)
         if kind is ActionKind.REPAIR and loss.kind in ONLY_FAULTS:
             raise SimulationRefused(
                 f"{loss.kind.value}-is-no-repair",

@@ -99,6 +99,8 @@ class _Tally:
         """Note one of the action's own steps."""
         if self.span.action.kind in _MOVING:  # only an arrival is a success
             self.clock.note_activity(step.time_us)
+        elif step.kind is StepKind.RESTORE_ABORTED:
+            self.clock.note_interruption(step.time_us)
         elif step.kind is StepKind.RESTART_ABORTED:
             (self.clock.note_interruption if self.overlapping else self.clock.note_refusal)(step.time_us)
         elif step.kind is StepKind.OPERATION_REJECTED and self.overlapping and step.time_us > self.span.start_us:
@@ -113,6 +115,7 @@ class _Tally:
         if step.pauses_io:
             self.io_pause_us = max(self.io_pause_us, step.duration_us)
         has_same_counters = step.state.writes is before.writes and step.state.replica is before.replica
+        has_same_counters &= step.state.backup is before.backup
         for subject, lost_us in () if has_same_counters else _losses(before, step.state):
             self.has_unbounded_loss |= lost_us is None
             self.losses_us[subject] += lost_us or 0
@@ -364,7 +367,7 @@ def _is_aimed_at(action: Action, vm_id: str, vm_ids: Collection[str]) -> bool:
     """Whether the action waits out the outage of a VM, or could be meant to end it. ``vm_ids`` are all VMs."""
     if action.kind is ActionKind.REPAIR and action.target.startswith((f"{LossKind.VM}:", f"{LossKind.PAIR}:")):
         return f"{LossKind.VM}:{vm_id}" in action.target.split("+")
-    if action.kind is ActionKind.START and action.target in vm_ids:
+    if action.kind in {ActionKind.START, ActionKind.RESTORE} and action.target in vm_ids:
         return action.target == vm_id
     return action.kind is ActionKind.WAIT or action.kind in RECOVERIES
 
@@ -397,6 +400,7 @@ def _losses(before: ClusterState, after: ClusterState) -> Iterator[tuple[str, in
         if new.lost_us > old.lost_us:
             yield new.pair, new.lost_us - old.lost_us
     yield from after.replica_losses[len(before.replica_losses) :]
+    yield from after.restore_losses[len(before.restore_losses) :]
 
 
 def sequence_outcome(results: Sequence[ActionResult], *, is_any_vm_left_down: bool) -> RunOutcome:

@@ -28,6 +28,7 @@ from designer.engine.kernel.state import (
     PartHealth,
     Procedure,
     ProcedureKind,
+    VmData,
     VmState,
     Waiting,
 )
@@ -70,6 +71,7 @@ class FactKind(Enum):
     DATA_LOST = auto()  # a volume or a VM; a LostChanges
     GUEST = auto()  # a VM that does not run; its GuestStatus
     OUTAGE = auto()  # the same, whatever its status
+    DAMAGED = auto()  # a VM that is encrypted or being restored; its VmData
     CRASHED_IN_SHUTDOWN = auto()  # a VM that an administrator was shutting down
     BLOCKED = auto()  # a VM that is down; what it waits for
     AWAY = auto()  # a VM on another node than in the design
@@ -96,10 +98,11 @@ class ReplicaGap(Enum):
 
 
 class LostChanges(NamedTuple):
-    """The time of lost changes, or None if that has no bound. ``number`` tells a VM's failovers apart."""
+    """The time of lost changes, or None if that has no bound. ``number`` tells a VM's losses apart."""
 
     lost_us: int | None
     number: int = 0
+    is_by_restore: bool = False
 
 
 class MoveInProgress(NamedTuple):
@@ -115,7 +118,7 @@ _KEYWORDS = {name: keyword for keyword, name in WORDS.items()}
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 _equipment_of = attrgetter(
     "nodes", "arrays", "fabrics", "sites", "links", "witness", "quorum", "degraded", "switches_down",
-    "mediator_down", "pools_offline", "no_swap", "temporary_share",
+    "mediator_down", "pools_offline", "no_swap", "temporary_share", "backup",
 )  # fmt: skip
 _replication_of = attrgetter("standby", "standby_witness", "behind", "resync_due", "unreversed", "copying", "lost")
 
@@ -199,6 +202,8 @@ class FactReader:
         yield from (StateFact(FactKind.TEMPORARY_WITNESS, site_id) for site_id in state.temporary_share)
         yield from (StateFact(FactKind.POOL_OFFLINE, pool_id) for pool_id in state.pools_offline)
         yield from _of_replicas(state)
+        for number, (vm_id, lost_us) in enumerate(state.restore_losses):
+            yield StateFact(FactKind.DATA_LOST, vm_id, LostChanges(lost_us, number, is_by_restore=True))
 
     def _of_parts(self, state: ClusterState) -> Iterator[StateFact]:
         """Yield what is down, apart from the nodes."""
@@ -267,6 +272,8 @@ def _of_vm(vm: VmState, status: GuestStatus, home: str) -> Iterator[StateFact]:
         yield StateFact(FactKind.OUTAGE, vm.id)
     if status is GuestStatus.DOWN and vm.waits_for not in {None, Waiting.HOST_OFF}:
         yield StateFact(FactKind.BLOCKED, vm.id, vm.waits_for)
+    if vm.data is not VmData.SOUND:
+        yield StateFact(FactKind.DAMAGED, vm.id, vm.data)
     if vm.has_crashed_in_shutdown:
         yield StateFact(FactKind.CRASHED_IN_SHUTDOWN, vm.id)
     if vm.node != home:

@@ -18,6 +18,7 @@ from designer.engine.kernel.state import (
     PartHealth,
     ProcedureKind,
     VmCondition,
+    VmData,
 )
 from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
 from designer.engine.narration.replica import backlog_text
@@ -93,7 +94,14 @@ def status_of(design: Design, state: ClusterState) -> RunStatus:
         has_quorum=facts.has_quorum(),
         unprotected=facts.unprotected_volumes(),
         lost_us=lost_us,
-        faults=(*facts.equipment(), *facts.quorum(), *facts.settings(), *facts.storage(), *facts.replicas()),
+        faults=(
+            *facts.damaged_vms(),
+            *facts.equipment(),
+            *facts.quorum(),
+            *facts.settings(),
+            *facts.storage(),
+            *facts.replicas(),
+        ),
         away=away,
         stopped=(_stopped_text(design, stopped),) if stopped else (),
         moves=(*((_away_text(design, away),) if away else ()), *facts.switched_volumes()),
@@ -169,6 +177,20 @@ class _StateFacts:
         lun_ids.update(lun.id for lun in design.luns if lun.r2 is None and not pools.isdisjoint(lun.arrays))
         lun_ids -= log_volumes(design)
         return tuple(lun.id for lun in design.luns if lun.id in lun_ids)
+
+    def damaged_vms(self) -> Iterator[Message]:
+        design, facts = self._design, self.of(FactKind.DAMAGED)
+        if encrypted := [fact.subject for fact in facts if fact.detail is VmData.ENCRYPTED]:
+            yield msg("The data of {who} is encrypted.", who=vms_text(design, encrypted))
+        if restoring := [fact.subject for fact in facts if fact.detail is VmData.RESTORING]:
+            yield msg("The data of {who} is being restored.", who=vms_text(design, restoring))
+        if new_vms := self._state.backup.new_vms if self._state.backup else None:
+            yield msg_n(
+                "{who} was restored onto other storage, and is not a cluster role yet.",
+                "{who} were restored onto other storage, and are not cluster roles yet.",
+                len(new_vms),
+                who=vms_text(design, sorted(new_vms)),
+            )
 
     def equipment(self) -> Iterator[Message]:
         design, whole = self._design, whole_sites_down(self._design, self._state)

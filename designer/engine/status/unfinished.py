@@ -55,6 +55,7 @@ def _is_aim_reached(design: Design, end: ClusterState, action: Action) -> bool:
         ActionKind.FAILBACK: all(vm.node == design.vm(vm.id).node for vm in end.vms),
         ActionKind.FAILOVER: all_run,
         ActionKind.REPAIR: all_run,
+        ActionKind.RESTORE: all(is_running(end, vm) for vm in vms) if vms else all_run,
         ActionKind.REVERSE: all(fact.detail is not ReplicaGap.UNREVERSED for fact in FactReader(design).facts(end)),
         ActionKind.CANCEL: True,
     }

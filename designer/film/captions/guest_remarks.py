@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.engine.kernel.guest_status import GuestStatus
-from designer.engine.kernel.state import ClusterState, NodeCondition, Phase, VmCondition, VmState
+from designer.engine.kernel.state import ClusterState, NodeCondition, Phase, VmCondition, VmData, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.status.facts import FactKind, MoveInProgress, is_failing_over
 from designer.film.captions.episodes import Episode, Episodes
@@ -77,6 +77,8 @@ def _is_part_of_move(episodes: Episodes, episode: Episode, vm: VmState) -> bool:
 
 
 def _why_stopped(state: ClusterState, vm: VmState) -> Topic | None:
+    if vm.data is not VmData.SOUND:
+        return None  # the attack or the restore has its own caption
     host = state.node(vm.node).condition
     if host is NodeCondition.DOWN:
         return Topic.DOWN_WITH_NODE

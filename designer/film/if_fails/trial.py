@@ -14,7 +14,6 @@ from itertools import pairwise
 
 from msgspec import Struct
 
-from designer.analysis.figures.restores import surviving_backups
 from designer.assessment.effects import FailureKind
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
@@ -28,6 +27,7 @@ from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.tiers import is_from_backup
+from designer.planning.restoring.choice import surviving_backups
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, format_target
 
 

@@ -4,6 +4,7 @@ The time is a lower bound. It takes the hardware to be intact, and the first res
 protected backup is tried and the fastest counts, so protecting another one never lengthens the restore.
 """
 
+from collections.abc import Container, Iterable
 from math import ceil, inf
 
 from msgspec import Struct
@@ -45,9 +46,9 @@ def encryption_of(design: Design) -> Encryption | None:
     if not policy.survives_ransomware:
         return Encryption()
 
-    sources = _protected_sources(plan)
-    restores = [restore_of(design, plan, _path(design, plan, source), plan.vms_gib) for source in sources]
-    fastest = min(restores, key=lambda restore: (restore.last.work_s, restore.last.rpo_s))
+    sources = protected_sources(plan, [*plan.repositories, *filter(None, [plan.offline_media])])
+    restores = restores_in_place(design, plan, sources, plan.vms_gib)
+    fastest = fastest_restore(restores)
     most_recent = min(restores, key=lambda restore: restore.last.rpo_s)
     # Two repositories differ only by the time of the copy, but offline media are days older.
     has_alternative = fastest.source == plan.offline_media and most_recent is not fastest
@@ -60,11 +61,20 @@ def encryption_of(design: Design) -> Encryption | None:
     )
 
 
-def _protected_sources(plan: BackupPlan) -> list[Repository]:
-    """A copy that never catches up counts only where there is nothing else."""
-    sources = list(filter(plan.is_immutable, plan.repositories))
-    if plan.offline_media:
-        sources.append(plan.offline_media)
+def restores_in_place(
+    design: Design, plan: BackupPlan, sources: Iterable[Repository], vm_ids: Container[str]
+) -> list[Restore]:
+    """Time the restore of these VMs onto their own storage, from each of the backups."""
+    return [restore_of(design, plan, _path(design, plan, source), vm_ids) for source in sources]
+
+
+def fastest_restore(restores: Iterable[Restore]) -> Restore:
+    return min(restores, key=lambda restore: (restore.last.work_s, restore.last.rpo_s))
+
+
+def protected_sources(plan: BackupPlan, backups: Iterable[Repository]) -> list[Repository]:
+    """Return the backups that survive an attack. A copy that never catches up counts only if there is nothing else."""
+    sources = [source for source in backups if source.is_offline_media or plan.is_immutable(source)]
     current = [source for source in sources if backup_age_s(plan, source) < inf]
     return current or sources
 

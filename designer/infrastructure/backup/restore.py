@@ -18,6 +18,7 @@ from designer.infrastructure.backup.plan import BackupPlan, Repository, fastest_
 from designer.model.design import Design
 from designer.model.policy import RecoveryTargets
 from designer.model.tiers import TierGroup, tier_groups
+from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S
 
 _LONGEST_IN_HOURS_S = 100 * 3600
@@ -36,6 +37,7 @@ class TierRestore(Struct, frozen=True):
     work_s: float = inf
     rpo_s: float = inf
     wait_s: float = 0
+    needs_hardware: bool = False
 
     @property
     def rto_s(self) -> float:
@@ -137,17 +139,23 @@ def restore_of(
         transfer_s = path.transfer_s(design, plan, restored)
         boot_ms = max(vm.starts_in_ms(timings.vm_boot_ms) for vm in group.vms)
         work_s = transfer_s + (timings.manual_decision_ms + boot_ms) / 1000
-        wait_s = replacement_s if any(vm_id in without_room for vm_id in members) else 0
-        tiers.append(TierRestore(group.name, members, transfer_s, work_s, rpo_s, wait_s))
+        needs_hardware = any(vm_id in without_room for vm_id in members)
+        wait_s = replacement_s if needs_hardware else 0
+        tiers.append(TierRestore(group.name, members, transfer_s, work_s, rpo_s, wait_s, needs_hardware))
     return Restore(path.source, tuple(tiers))
 
 
 def largest_vm_restore(design: Design, plan: BackupPlan) -> TierRestore:
     """Time the restore of the largest VM in its place, after it has been deleted or corrupted."""
     largest = max(design.vms, key=lambda vm: plan.vms_gib[vm.id])
-    is_on_site = design.node(largest.node).site == plan.repository.site
-    path = RestorePath(plan.repository, () if is_on_site else {largest.id}, mirrors_of(design))
-    return restore_of(design, plan, path, {largest.id}).last
+    return single_vm_restore(design, plan, largest, plan.repository)
+
+
+def single_vm_restore(design: Design, plan: BackupPlan, vm: VirtualMachine, source: Repository) -> TierRestore:
+    """Time the restore of one VM in its place."""
+    is_at_other_site = source.site not in {None, design.node(vm.node).site}
+    path = RestorePath(source, {vm.id} if is_at_other_site else (), mirrors_of(design))
+    return restore_of(design, plan, path, {vm.id}).last
 
 
 def restore_order(design: Design, vm_ids: Container[str]) -> list[TierGroup]:

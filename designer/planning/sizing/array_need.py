@@ -16,6 +16,7 @@ from designer.infrastructure.two_clusters.sizing import disks_gib, history_share
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.workload import VOLUME_FILL_PERCENT, VirtualMachine
+from designer.planning.arithmetic.packing import whole_tib_in_gib
 
 
 class ArrayContents(Struct, frozen=True):
@@ -87,3 +88,11 @@ def _data_gib(design: Design, array: Array) -> float:
         elif not lun.csv and lun.id not in log_ids:
             data_gib += lun.r1.size_gib * VOLUME_FILL_PERCENT / 100
     return data_gib
+
+
+def ordered_gib(design: Design, array: Array) -> int:
+    """Return the capacity that a price is for: the entered one, or else the planned one if it holds the volumes."""
+    if array.usable_gib is not None:
+        return array.usable_gib
+    least_gib = needed_gib(design, array)
+    return array.planned_gib if array.planned_gib >= least_gib else whole_tib_in_gib(least_gib)

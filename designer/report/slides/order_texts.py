@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.analysis.lookups import ordered_gib
 from designer.assessment.assess import Assessment
 from designer.assessment.hardware import ServerLot
 from designer.base.grouping import group_by
@@ -18,6 +17,7 @@ from designer.model.design import Design
 from designer.model.unknowns import Unknown, is_capacity_unknown, unknowns_of
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import witness_place
+from designer.planning.sizing.array_need import ordered_gib
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.nodes import size_of
 from designer.report.left_out import bill_has_own_items, main_needs

@@ -3,11 +3,14 @@
 from designer.base.errors import UnknownElement
 from designer.base.texts import msg
 from designer.model.design import Design, Element
-from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
+from designer.model.scenario import EVERY_MOVEMENT, EVERY_VM, FAULT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.cluster.votes import has_movable_witness
 
+RANSOMWARE_ATTACK = Action(kind=ActionKind.FAIL, target=LossKind.RANSOMWARE.value)
+RESTORE_ALL = Action(kind=ActionKind.RESTORE, target=EVERY_VM)
 _BETWEEN_CLUSTERS = frozenset({ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER, ActionKind.REVERSE})
+_ABOUT_ALL = frozenset({(ActionKind.CANCEL, EVERY_MOVEMENT), (ActionKind.RESTORE, EVERY_VM)})
 
 
 def targets_of(design: Design, kind: ActionKind) -> tuple[Element, ...]:
@@ -21,6 +24,7 @@ def targets_of(design: Design, kind: ActionKind) -> tuple[Element, ...]:
         ActionKind.QUICK: design.vms,
         ActionKind.MOVE: design.vms,
         ActionKind.CANCEL: design.vms,
+        ActionKind.RESTORE: design.vms,
         ActionKind.MOVE_VOLUME: design.luns,
         ActionKind.PREFER: design.arrays,
         ActionKind.DRAIN: design.nodes,
@@ -38,7 +42,7 @@ def check_targets(design: Design, action: Action) -> None:
         return
     if action.kind in _BETWEEN_CLUSTERS:
         parse_target(LossKind.FAILOVER, design)
-    is_named = action.target and (action.kind, action.target) != (ActionKind.CANCEL, EVERY_MOVEMENT)
+    is_named = action.target and (action.kind, action.target) not in _ABOUT_ALL
     element = design.find(action.target)
     if is_named and not any(target is element for target in targets_of(design, action.kind)):
         text = msg(

@@ -46,6 +46,7 @@ class LossKind(StrEnum):
 
     ``drive`` fails one pool drive of a node, or replaces it as a repair. ``route`` cuts every link in a cable route.
     ``failover``, an administrator's action, starts the Hyper-V replicas of the VMs that are down.
+    ``ransomware`` encrypts the data of all VMs. It takes no part down, and only the simulation knows it.
     """
 
     NODE = "node"
@@ -60,6 +61,7 @@ class LossKind(StrEnum):
     NIC = "nic"
     ENABLER = "enabler"
     VM = "vm"
+    RANSOMWARE = "ransomware"
     RESOURCE = "resource"
     QUORUM = "quorum"
     PREVENT_QUORUM = "prevent-quorum"
@@ -79,15 +81,15 @@ class LossKind(StrEnum):
 _RESERVED = re.compile(r"[+>~@%]|\s(?=then\b)|^\s|\s$")
 """What has a meaning in an expression, and is percent-encoded in the name of a route."""
 
-_WITHOUT_ID = frozenset({LossKind.WITNESS, LossKind.MEDIATOR, LossKind.FAILOVER})
+_WITHOUT_ID = frozenset({LossKind.WITNESS, LossKind.MEDIATOR, LossKind.FAILOVER, LossKind.RANSOMWARE})
 
 ONLY_REPAIRS = frozenset(
     {LossKind.QUORUM, LossKind.PREVENT_QUORUM, LossKind.PROMOTE, LossKind.UPDATE, LossKind.FAILOVER}
 )
 """Administrator actions, which are valid only as repairs."""
 
-ONLY_FAULTS = frozenset({LossKind.SPLIT})
-"""Faults that cannot be repaired directly: a split ends when one copy is promoted."""
+ONLY_FAULTS = frozenset({LossKind.SPLIT, LossKind.RANSOMWARE})
+"""Faults that cannot be repaired directly: a split ends when one copy is promoted, and ransomware with a restore."""
 
 
 class Loss(Struct, frozen=True):
@@ -250,6 +252,7 @@ def valid_targets(design: Design) -> tuple[Loss, ...]:
         LossKind.WITNESS: design.witness,
         LossKind.MEDIATOR: mediator_of(design),
         LossKind.FAILOVER: design.replica,
+        LossKind.RANSOMWARE: design.vms or None,
     }
     return (*targets, *(Loss(kind) for kind, part in parts.items() if part is not None))
 
@@ -261,6 +264,8 @@ def _parse_without_id(kind: LossKind, design: Design) -> Loss:
         raise UnknownElement("mediator-none", msg("The design {design} has no mediator.", design=design.label))
     if kind is LossKind.FAILOVER and design.replica is None:
         raise replica_needed(design)
+    if kind is LossKind.RANSOMWARE and not design.vms:
+        raise UnknownElement("vms-none", msg("The design {design} has no VMs to encrypt.", design=design.label))
     return Loss(kind)
 
 
@@ -351,6 +356,7 @@ _FORMS = (
     "race:SITE",
     "witness",
     "mediator",
+    "ransomware",
 )
 
 
@@ -565,6 +571,8 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
             return msg("witness")
         case LossKind.MEDIATOR:
             return msg("mediator")
+        case LossKind.RANSOMWARE:
+            return msg("ransomware attack")
         case LossKind.FAILOVER:
             return msg("failover to the replicas")
         case LossKind.LINK:

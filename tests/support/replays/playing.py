@@ -86,7 +86,10 @@ def _against_run(design, result, timeline):
 
 def _lacks_memory(design, result):
     failures = ">".join(action.target for action in result.actions if action.kind is ActionKind.FAIL)
-    return bool(failures) and Misfit.MEMORY in evaluated(design, parse_target(failures, design)).misfits
+    return (
+        failures not in {"", "ransomware"}
+        and Misfit.MEMORY in evaluated(design, parse_target(failures, design)).misfits
+    )
 
 
 def _longest_downtime_s(timeline, vm_ids):
@@ -109,7 +112,9 @@ def _has_lost_writes(design, timeline, vm_ids):
     end = timeline.end
     luns = {lun_id for vm_id in vm_ids for lun_id in design.vm(vm_id).luns}
     of_mirrors = any(writes.lost for writes in end.writes if writes.pair in luns)
-    return of_mirrors or any(lost_us != 0 for vm_id, lost_us in end.replica_losses if vm_id in vm_ids)
+    return of_mirrors or any(
+        lost_us != 0 for vm_id, lost_us in (*end.replica_losses, *end.restore_losses) if vm_id in vm_ids
+    )
 
 
 def _against_words(design, row, timeline):

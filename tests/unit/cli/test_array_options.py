@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from designer.analysis.lookups import ordered_gib
 from designer.persistence.files import load
+from designer.planning.sizing.array_need import ordered_gib
 from tests.support.commands import in_process
 
 VMS = "Name,vCPU,Memory (GiB),Disk (GiB),Used space (GiB)\nerp,8,32,20480,10240\nweb,4,8,20480,10240\n"

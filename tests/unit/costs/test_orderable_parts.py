@@ -4,7 +4,6 @@ from copy import replace
 
 import pytest
 
-from designer.analysis.lookups import ordered_gib
 from designer.costs.bom_item import PartGroup
 from designer.costs.parts import parts_of
 from designer.editing.commands.properties import SetProperty
@@ -17,6 +16,7 @@ from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.advice import todays_blueprint
 from designer.planning.reshape import Shape
+from designer.planning.sizing.array_need import ordered_gib
 from designer.planning.sizing.nodes import NodeNeed
 from designer.planning.storage_choice import usual_choice
 from designer.planning.variants import variant_of

@@ -31,6 +31,7 @@ from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import EmptyState, page_style, push_button
+from designer.assessment.ransomware import RANSOMWARE, ransomware_story
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.editing.support.stale_scenarios import why_not_playable
@@ -40,6 +41,7 @@ from designer.film.film import Film
 from designer.film.next_action import delay_after_run_ms, due_ms, is_decision, next_action, next_recovery, run_up_to
 from designer.film.script import Script
 from designer.model.scenario import MOST_ACTIONS, Action, ActionKind, Scenario
+from designer.resilience.cluster.fault_syntax import LossKind
 
 CHANNEL = "simulation"
 _MANY_VMS = 150
@@ -111,7 +113,11 @@ class SimulatePage(QWidget):
 
     def play_event(self, target: str) -> None:
         """Simulate the failure of a target given as a fault expression."""
-        if (design := self._controller.design) is not None:
+        design = self._controller.design
+        if design is not None and target == LossKind.RANSOMWARE:
+            name = self._context.text(RANSOMWARE)
+            self.play_result(Scenario(id=AD_HOC_ID, name=name, sequence=ransomware_story(design)))
+        elif design is not None:
             self.run_scenario(assessed_failure(design, target))
 
     def focus_default(self) -> None:

@@ -3,7 +3,7 @@
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QLabel, QPushButton, QSizePolicy, QToolTip, QWidget
+from PySide6.QtWidgets import QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
@@ -52,8 +52,8 @@ class FailureCards(QWidget):
         for card in self.cards:
             card.clicked.connect(self._play)
         self.encryption = FailureCard(context, RANSOMWARE)
-        """Shown only with a backup policy. It has nothing to play, so a click explains it."""
-        self.encryption.clicked.connect(self._explain_encryption)
+        """Shown only with a backup policy."""
+        self.encryption.clicked.connect(self._play)
         self.setLayout(column(section_head(context, msg("If this fails")), *self.cards, self.encryption, spacing=UNIT))
         self.encryption.hide()
 
@@ -77,10 +77,6 @@ class FailureCards(QWidget):
             self.encryption.setVisible(has_policy)
             if has_policy:
                 self.encryption.show_answer(RANSOMWARE, outcome.value[-1])
-
-    def _explain_encryption(self) -> None:
-        card = self.encryption
-        QToolTip.showText(card.mapToGlobal(card.rect().bottomLeft()), card.toolTip(), card)
 
     def _play(self) -> None:
         card = self.sender()

@@ -9,7 +9,6 @@ from collections.abc import Hashable, Sequence
 
 from msgspec import Struct
 
-from designer.analysis.lookups import ordered_gib
 from designer.base.texts import Message, msg
 from designer.base.units import capacity_text
 from designer.editing.commands.network import with_chosen_layout, with_chosen_san
@@ -33,6 +32,7 @@ from designer.planning.generate import generate_values
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.planning.platforms import platform_of
 from designer.planning.reshape import with_witness_at, witness_place
+from designer.planning.sizing.array_need import ordered_gib
 from designer.planning.sizing.links import with_set_rate
 
 

@@ -37,6 +37,7 @@ _MEANINGS = {
     ActionKind.EVACUATE: msg("Evacuating a site moves its VMs and their storage to the other site."),
     ActionKind.RESUME: msg("Resuming brings the VMs back."),
     ActionKind.START: msg("The time for starting leaves out the servers' own boot."),
+    ActionKind.RESTORE: msg("The time of a restore leaves out the search for a clean restore point."),
     ActionKind.FAILBACK: msg("Failing back returns the VMs to their usual servers."),
     ActionKind.REVERSE: msg("Reversing replication copies changes in the other direction."),
     ActionKind.VOTE: msg("The cluster runs while it has a majority of the votes."),

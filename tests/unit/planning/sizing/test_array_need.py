@@ -2,8 +2,6 @@
 
 import pytest
 
-from designer.analysis.figures.free_space import free_space_gib
-from designer.analysis.lookups import ordered_gib
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.row import RowId, Status
@@ -17,7 +15,8 @@ from designer.infrastructure.topology.down import Down
 from designer.model.project import Project
 from designer.model.requirements import CONFIRMED_REDUCTION, ArrayBasis
 from designer.planning.generate import generate
-from designer.planning.sizing.array_need import needed_gib
+from designer.planning.restoring.free_space import free_space_gib
+from designer.planning.sizing.array_need import needed_gib, ordered_gib
 from designer.report.versions.changed_requirements import requirement_changes
 from tests.support.client_facts import edited, plain
 from tests.support.designs import changed_all, with_settings

@@ -4,7 +4,6 @@ import random
 
 import pytest
 
-from designer.analysis.lookups import ordered_gib
 from designer.costs.price_changes import PriceChange
 from designer.editing.commands.prices import SetCostPeriod, SetPriceList, SetPrices
 from designer.editing.commands.properties import SetProperty
@@ -17,7 +16,7 @@ from designer.model.project import Project
 from designer.model.project_data.part_kinds import server_kind
 from designer.persistence.codec import decode, encode
 from designer.planning.generate import generate
-from designer.planning.sizing.array_need import needed_gib
+from designer.planning.sizing.array_need import needed_gib, ordered_gib
 from designer.planning.sizing.nodes import size_of
 from tests.support.estates import estate
 from tests.support.price_lists import SMALL_LIST, array, drive, server, with_list

@@ -7,7 +7,15 @@ from msgspec import Struct
 from designer.app.modes.simulate.operating.faults import FaultTargets
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
-from designer.engine.kernel.state import AWAITS_START, CLUSTER, ON_A_NODE, ClusterState, NodeCondition, PartHealth
+from designer.engine.kernel.state import (
+    AWAITS_START,
+    CLUSTER,
+    ON_A_NODE,
+    ClusterState,
+    NodeCondition,
+    PartHealth,
+    VmData,
+)
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.rules import ActionRules
 from designer.film.failed_parts import FailedParts
@@ -141,6 +149,8 @@ class StateChoices:
             return self._operation_kinds(loss)
         if loss.kind is LossKind.VM:
             return self._guest_kinds(loss.id)
+        if loss.kind is LossKind.RANSOMWARE:
+            return (ActionKind.FAIL,) if any(vm.data is not VmData.ENCRYPTED for vm in self.state.vms) else ()
         if loss.kind in _PARTS_OF_SITE and self._is_site_down(loss.id):
             return ()
         if self._is_part_of_dead_node(loss):
@@ -199,6 +209,8 @@ class StateChoices:
     def _is_pointless_for_vm(self, action: Action) -> bool:
         vm = self.state.vm(action.target)
         is_on = vm.condition in ON_A_NODE
+        if action.kind is ActionKind.RESTORE:
+            return False
         if action.kind in KINDS_WITH_DESTINATION:
             return not is_on or action.to == vm.node
         return is_on == (action.kind is ActionKind.START) and self._is_refused(action)

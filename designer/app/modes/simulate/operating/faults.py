@@ -64,6 +64,8 @@ def _single_losses(design: Design) -> Iterator[tuple[str, Loss]]:
     yield from ((link.id, Loss(LossKind.LINK, link.id)) for link in design.links())
     yield from ((switch.id, Loss(LossKind.SWITCH, switch.id)) for switch in design.switches)
     yield from ((CLUSTER, loss) for loss in route_losses(design))
+    if design.vms:
+        yield CLUSTER, Loss(LossKind.RANSOMWARE)
     if mediator_of(design) is not None:
         yield CLUSTER if design.mediator is None else design.mediator.id, Loss(LossKind.MEDIATOR)
     if design.witness is not None:

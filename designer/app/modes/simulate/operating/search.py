@@ -30,7 +30,7 @@ _TIME = re.compile(r"(?:^|\s)(?P<number>\d{1,11}(?:[.,]\d{1,6})?)\s*(?P<unit>[a-
 _WORD = re.compile(r"\w+")
 _MS_PER_UNIT = {"ms": 1, "m": 60_000, "h": 3_600_000, "s": 1000, "d": 86_400_000}
 """Milliseconds by the first letters of a unit, which English and Czech share."""
-_UNSIMULATED_WORDS = msg_in("search words", "restore backup ransomware encryption test")
+_UNSIMULATED_WORDS = msg_in("search words", "test")
 _SHORTEST_KEYWORD = 4
 _USUAL_UNITS = ("m", "h", "s")
 
@@ -153,7 +153,7 @@ class ActionSearch:
         return " ".join(map(self._context.text, words))
 
     def asks_for_unsimulated(self, query: str) -> bool:
-        """Whether the query seems to ask for what is not simulated: a restore, ransomware or a test failover."""
+        """Whether the query seems to ask for what is not simulated: a test failover."""
         known = _folded(self._context.text(_UNSIMULATED_WORDS)).split()
         typed = (word for word in _folded(query).split() if len(word) >= _SHORTEST_KEYWORD)
         return any(keyword.startswith(word) for word in typed for keyword in known)

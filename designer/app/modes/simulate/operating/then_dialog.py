@@ -14,8 +14,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import compact_label, filter_field, named, pad_spin_box, plain_label, show_or_hide
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
-from designer.assessment.ransomware import attack_on
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
 from designer.model.scenario import Action, ActionKind
 
@@ -141,10 +140,7 @@ class ThenDialog(Dialog):
 
     def _hint_for(self, choice: Choice | None) -> Message | str:
         if self._finder.asks_for_unsimulated(self.search.text()):
-            attack = attack_on(self._choices.design)
-            return sentences(
-                msg("Restores, ransomware and test failovers are not simulated."), attack.sentence if attack else None
-            )
+            return msg("Test failovers are not simulated.")
         if choice is None:
             return msg("No available action has these words.")
         if choice.action.kind is ActionKind.WAIT:

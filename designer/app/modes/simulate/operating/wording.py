@@ -18,6 +18,7 @@ _VERBS = {
     ActionKind.RESUME: msg_in("menu of an element", "Resume"),
     ActionKind.SHUTDOWN: msg_in("menu of an element", "Shut down"),
     ActionKind.START: msg_in("menu of an element", "Start"),
+    ActionKind.RESTORE: msg_in("menu of an element", "Restore from backup"),
 }
 
 

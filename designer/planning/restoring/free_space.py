@@ -6,7 +6,6 @@ single host's own disks. Volumes are planned with a reserve, and after a disaste
 
 from collections.abc import Iterable
 
-from designer.analysis.lookups import ordered_gib
 from designer.infrastructure.storage.capacity.pool_capacity import capacity_of
 from designer.infrastructure.storage.pool_repair import lost_stores, surviving_pools
 from designer.infrastructure.topology.down import Down
@@ -15,7 +14,7 @@ from designer.infrastructure.two_clusters.own_disks import mirrored_gib, own_dis
 from designer.infrastructure.two_clusters.sizing import disks_gib, history_share
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.planning.sizing.array_need import contents_of
+from designer.planning.sizing.array_need import contents_of, ordered_gib
 
 
 def free_space_gib(design: Design, down: Down, site_id: str) -> float:
