@@ -27,8 +27,9 @@ class ReplayableResult(Struct, frozen=True):
     """What an event does to the VMs ``vms`` at today's load.
 
     ``actions`` cause the event; there are none if the engine cannot play the result, as with a restore onto new
-    hardware. ``off_count`` of the VMs stay off. ``downtime_s`` is the longest downtime of the others, and None if VMs stop and none of them
-    comes back. ``loses_data`` is also true if the only copy of a disk is lost with its site or array.
+    hardware. ``off_count`` of the VMs stay off. ``downtime_s`` is the longest downtime of the others, and None if VMs
+    stop and none of them comes back. ``loses_data`` is also true if the only copy of a disk is lost with its site or
+    array.
     """
 
     actions: tuple[Action, ...]

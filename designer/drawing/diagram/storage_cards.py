@@ -145,7 +145,9 @@ class StorageCards:
         return store_id in look_of(self.design, lun).written_at(self.condition.pair_of(lun))
 
     def _halt(self, array_id: str, luns: Sequence[LunPair]) -> Message | None:
-        """Say that an array serves no I/O although it runs: for the moment, or because it lost the arbitration."""
+        """Say that an array serves no I/O although it runs: for the moment, after arbitration, or after an attack."""
+        if array_id in self.condition.store_notes:
+            return self.condition.store_notes[array_id]
         serving = [lun for lun in luns if self._is_written_at(lun, array_id)]
         if any(lun.id in self.condition.paused for lun in serving):
             return msg("I/O paused")
@@ -199,6 +201,8 @@ class StorageCards:
             return down_word(health)
         if health is Health.DOWN:
             return msg_in("state of a pool", "offline")
+        if pool.id in self.condition.store_notes:
+            return self.condition.store_notes[pool.id]
         if done is not None:
             return msg("repair {share}", share=percent_text(done * 100))
         return _copies(pool.copies) if health is Health.UP else msg_in("state of a pool", "degraded")

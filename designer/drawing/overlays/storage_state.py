@@ -3,14 +3,15 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.base.texts import msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.symbols.display_state import Health, MemoryTransfer, PairLook
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.guest_status import is_powered_on
-from designer.engine.kernel.state import Act, ClusterState, PairCondition
+from designer.engine.kernel.state import Act, ClusterState, PairCondition, VmData
 from designer.infrastructure.storage.arbitration import reaches_mediator
+from designer.infrastructure.storage.pair import REPLICATING_STATES
 from designer.infrastructure.storage.pool_quorum import complete_racks
 from designer.model.design import Design
 
@@ -57,3 +58,23 @@ def redirected_flows(state: ClusterState) -> Iterator[MemoryTransfer]:
     for (node, through), count in routes.items():
         words = msg_n("redirected I/O · {n} VM", "redirected I/O · {n} VMs", count)
         yield MemoryTransfer(f"{node}:{through}", node, through, words, is_io=True)
+
+
+def store_notes(design: Design, state: ClusterState) -> dict[str, Message]:
+    """Say of each array or pool with the disks of damaged VMs whether they are encrypted, or being restored."""
+    if state.backup is None:
+        return {}
+    pairs = {pair.id: pair for pair in state.pairs}
+    notes: dict[str, Message] = {}
+    for vm in state.vms:
+        if vm.data is VmData.SOUND:
+            continue
+        is_encrypted = vm.data is VmData.ENCRYPTED
+        stores: set[str | None] = set()
+        for pair in (pairs[lun_id] for lun_id in design.vm(vm.id).luns):
+            stores |= {pair.source, pair.target} if pair.state in REPLICATING_STATES else {pair.writable}
+        if is_encrypted and state.backup.has_encrypted_replicas and design.vm(vm.id).replicated:
+            stores.update(store.id for store in design.stores)
+        for store_id in filter(None, stores):
+            notes[store_id] = msg("data encrypted") if is_encrypted else msg("restoring data")
+    return notes

@@ -170,7 +170,7 @@ class DisplayState:
     and ``votes`` the current votes. ``targets`` gives each migrating VM's target node, ``flows`` the transfers in
     progress. ``failed_drives`` counts each node's failed pool drives; a pool's ``progress`` is that of its repair.
     ``paused`` are the LUNs whose I/O stands, and ``planned_off`` the VMs that are off as planned.
-    ``paused_nodes`` accept no VMs.
+    ``paused_nodes`` accept no VMs. ``store_notes`` say of an array or a pool that its data is encrypted or restored.
 
     With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
     its home in ``clusters_of(design).with_replicas``. To start the replica, put the VM on a standby node, PENDING and
@@ -187,6 +187,7 @@ class DisplayState:
     votes: Mapping[str, int] = field(default_factory=dict)
     targets: Mapping[str, str] = field(default_factory=dict)
     flows: tuple[MemoryTransfer, ...] = ()
+    store_notes: Mapping[str, Message] = field(default_factory=dict)
     failed_drives: Mapping[str, int] = field(default_factory=dict)
     paused: frozenset[str] = frozenset()
     replica: ReplicaArrow = field(default_factory=ReplicaArrow)

@@ -1,6 +1,7 @@
 """The sign of a VM's state, where a letter would be too small. Each state has its own shape."""
 
-from designer.drawing.graphics.geometry import Path, Point, Rect, joined, polyline, rectangle, rounded_rectangle
+from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rectangle, rounded_rectangle
+from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Mark, area, line
 from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 
@@ -46,10 +47,11 @@ def vm_mark(status: VmStatus, size: float) -> Mark:
             arms = ((Point(near, near), Point(far, far)), (Point(near, far), Point(far, near)))
             return line(joined(polyline(arm) for arm in arms), role, size / 5)
         case VmStatus.ENCRYPTED:
-            return area(_outline(_PADLOCK, size), role)
+            return _filled(_PADLOCK, size, role)
         case VmStatus.RESTORING:
-            return area(_outline(_DOWN_ARROW, size), role)
+            return _filled(_DOWN_ARROW, size, role)
 
 
-def _outline(parts: _Shape, size: float) -> Path:
-    return joined(polyline([Point(x * size, y * size) for x, y in part], closed=True) for part in parts)
+def _filled(shape: _Shape, size: float, role: Role) -> Mark:
+    polygons = (polyline([Point(x * size, y * size) for x, y in corners], closed=True) for corners in shape)
+    return area(joined(polygons), role)

@@ -223,7 +223,7 @@ class WithBackup:
         yield from self._break_off(narration.NEW_ATTACK)
         # A VM for which the design has no room has never run.
         vm_ids = [vm.id for vm in self.state.vms if vm.condition in ON_A_NODE or vm.down_since_us is not None]
-        self._note(has_encrypted_backups=True)
+        self._note(has_encrypted_backups=True, has_encrypted_replicas=False)
         yield from self._hold_off(vm_ids, VmData.ENCRYPTED)
         yield from self._record(narration.explain_attack(design, vm_ids))
 
@@ -247,6 +247,7 @@ class WithBackup:
         is_connected = replica_mbit(design, down) > 0 and not down.sites
         is_still_encrypted = any(vm.data is VmData.ENCRYPTED for vm in state.vms)
         if is_connected and is_still_encrypted and state.replica is not None and not state.replica.unreversed:
+            self._note(has_encrypted_replicas=True)
             yield from self._record(narration.explain_replicas_encrypted(after_us))
         else:
             yield from self._pass_time()

@@ -84,6 +84,8 @@ class ReplicaFailovers:
                 self._end_switching(vm.id)
         situation = ReplicaSituation.of(run)
         for sender in run.sides:
+            encrypted = [key for key in self._handed_over if run.vm(key).data is VmData.ENCRYPTED]
+            self._fail_unreached(sender, [vm_id for vm_id in encrypted if run.side_of(vm_id) is sender])
             if not (sender.running_nodes and any(map(is_work, sender.work))):
                 self._fail_unreached(sender, [vm.id for vm in situation.down_with_replica(sender)])
             busy = (task for task in sender.work if task.kind is not ProcedureKind.RETRY)

@@ -126,10 +126,14 @@ class _Gathering:
 
 
 def _gather(episodes: Episodes, lines: Sequence[ScenarioLine], remarks: Sequence[Remark]) -> list[_Gathered]:
-    """Group like remarks, one group for each passage. A group ends when the actions begin, or a part goes down."""
+    """Group like remarks, one group for each passage.
+
+    A group ends when the actions begin, a part goes down, or the next tier of a restore arrives.
+    """
     harms = (episode for episode in episodes.all if episode.fact.kind in {FactKind.FAILED, FactKind.SWITCHED_OFF})
     harmful_steps = sorted({harm.first for harm in harms})
     turns = [next(steps) for _, steps in groupby(harmful_steps, key=episodes.time_us)]
+    turns += (index for index in episodes.indices if episodes.step(index).kind is StepKind.DATA_RESTORED)
     turns = sorted((*turns, *(line.result.steps.start for line in lines[:1])))
     gathered: list[_Gathered] = []
     latest: dict[object, _Gathering] = {}

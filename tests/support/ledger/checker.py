@@ -7,6 +7,7 @@ from typing import NamedTuple
 from tests.support.ledger import readings
 from tests.support.ledger.blame import Blame
 from tests.support.ledger.checks import (  # noqa: F401 - they register their checks
+    backup,
     closeup,
     ending,
     equipment,

@@ -16,6 +16,7 @@ from designer.planning.storage_choice import usual_choice
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.operated_designs import operated_design
+from tests.support.restores import with_policy
 from tests.support.roles import with_role
 from tests.support.shipped import sample_project
 from tests.support.tiers import TEST, tiered
@@ -41,6 +42,12 @@ def _with_backup_tier(design: Design) -> Design:
     return tiered(design, (TEST, slice(2, None)))
 
 
+def _with_room_for_restore(design: Design) -> Design:
+    """Two small VMs have no replica, and fit beside the others at the standby site."""
+    design = changed_all(_with_backup_tier(design), "vms", used_disk_gib=1)
+    return with_policy(changed(changed(design, "vms", "vm-03", replicated=False), "vms", "vm-04", replicated=False))
+
+
 def _with_hosted_witness(design: Design) -> Design:
     return design.evolve(witness=design.witness.evolve(hosted_by="s1"))
 
@@ -64,16 +71,16 @@ _NAMED = {
     "hyper-v-replica": lambda: _stretched("hyper-v-replica", 2, 2),
     "article": lambda: _sample("article", "two-plus-one"),
     "s2d-campus": lambda: _stretched("s2d-campus", 2, 2, "cloud", spread=True),
-    "san": lambda: single_site(3, vms=4),
-    "single-host": lambda: single_site(1, vms=2),
+    "san": lambda: with_policy(single_site(3, vms=4)),
+    "single-host": lambda: with_policy(single_site(1, vms=2), immutable_days=0),
     "storage-replica-1+1": lambda: _stretched("storage-replica", 1, 1),
     "storage-replica-async": lambda: _asynchronous(_stretched("storage-replica", 2, 1)),
-    "srdf": lambda: _stretched("srdf-ce", 2, 2, spread=True),
+    "srdf": lambda: with_policy(_stretched("srdf-ce", 2, 2, spread=True)),
     "srdf-async": lambda: _asynchronous(built(Blueprint(2, 2, WitnessPlace.THIRD, vms=3))),
     "disk-witness": lambda: built(Blueprint(1, 1, WitnessPlace.DISK, vms=3)),
     "hosted-witness": lambda: _with_hosted_witness(_stretched("activecluster", 2, 1, "secondary")),
-    "s2d-stretch": lambda: _stretched("s2d-stretch", 2, 2),
-    "backup-tier": lambda: _with_backup_tier(_stretched("hyper-v-replica", 2, 1)),
+    "s2d-stretch": lambda: with_policy(_stretched("s2d-stretch", 2, 2)),
+    "backup-tier": lambda: with_policy(_with_backup_tier(_stretched("hyper-v-replica", 2, 1))),
     "small-backup-tier": lambda: _with_backup_tier(_stretched("storage-replica", 2, 1, secondary_memory_mib=16_384)),
     "role": lambda: with_role(built(Blueprint(2, 2, WitnessPlace.THIRD, vms=3))),
     "service": lambda: _with_service(_stretched("peer-persistence", 1, 1, "primary", spread=True)),
@@ -82,8 +89,9 @@ _NAMED = {
     "slow-arbitration": lambda: with_settings(
         _stretched("vplex-metro", 1, 1, spread=True), "timings", io_pause_ms=70_000
     ),
-    "separate-networks": lambda: _stretched("activecluster", 2, 2, network=NetworkLayout.SEPARATE_ALL),
+    "separate-networks": lambda: with_policy(_stretched("activecluster", 2, 2, network=NetworkLayout.SEPARATE_ALL)),
     "small-survivor": lambda: _sample("small-survivor", "static-memory"),
+    "restored-tier": lambda: _with_room_for_restore(_stretched("hyper-v-replica", 2, 2)),
     "iscsi": lambda: _sample("three-variants", "two-plus-one"),
 }
 NAMES = tuple(_NAMED)

@@ -229,6 +229,7 @@ class Ledger:
         for index in range(1, self.last + 1):
             before, after, time_us = self.states[index - 1], self.states[index], self.times_us[index]
             lost = list(after.replica_losses[len(before.replica_losses) :])
+            lost += after.restore_losses[len(before.restore_losses) :]
             if before.writes is not after.writes:
                 accounts = zip(before.writes, after.writes, strict=True)
                 lost += [(new.pair, new.lost_us - old.lost_us) for old, new in accounts if new.lost_us > old.lost_us]
@@ -239,7 +240,11 @@ class Ledger:
     def lasting_losses(self) -> list[tuple[str, int | None]]:
         """What is lost in the end. A volume's losses add up, and are undone if the copy with the changes returns."""
         end = self.states[-1]
-        losses = (*end.replica_losses, *((account.pair, account.lost_us) for account in end.writes))
+        losses = (
+            *end.replica_losses,
+            *end.restore_losses,
+            *((account.pair, account.lost_us) for account in end.writes),
+        )
         return [(subject, lost_us) for subject, lost_us in losses if lost_us != 0]
 
     def is_refused(self, turn: Turn) -> bool:

@@ -66,6 +66,7 @@ def _left_to_narrate(ledger: Ledger) -> dict[str, tuple[set[str], tuple[str, ...
         ),
         "VMs that are shut down": (ledger.shut_down_cleanly(ledger.last), ("Shut down as planned",)),
         "a shutdown that was cut short": (set(readings.crashed_in_shutdown(end)), ("shutdown that was cut short",)),
+        "encrypted VMs": ({vm.id for vm in end.vms if vm.data == "encrypted"}, ("is encrypted.",)),
         "a quarantined node": (set(readings.running_in_quarantine(end)), ("is quarantined",)),
         "a paused node": (readings.paused_nodes(end).keys() - dead, ("is paused.",)),
         "a node outside the cluster": (nodes_outside(ledger, ledger.last), ("is out of the cluster.",)),

@@ -25,6 +25,8 @@ _WEIGHTS = {
     "fail site": 4,
     "fail link": 3,
     "fail array": 2,
+    "fail ransomware": 6,
+    "restore": 4,
     "repair": 4,
     "drain": 3,
     "resume": 5,

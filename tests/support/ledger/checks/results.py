@@ -64,7 +64,9 @@ def _has_part_in(claim: Claim, outage: Span) -> bool:
     crashes = _share(claim, attrgetter("crashes")).may
     if any(crash.subject == outage.subject and outage.holds_in(crash.first) for crash in crashes):
         return True
-    recoveries = (turn for turn in claim.turns if turn.action.kind in {"repair", "start", "failover", "resume"})
+    recoveries = (
+        turn for turn in claim.turns if turn.action.kind in {"repair", "start", "failover", "resume", "restore"}
+    )
     return any(claim.blame.changes_end(turn, outage) for turn in recoveries)
 
 
@@ -178,7 +180,10 @@ def cut_short(claim: Claim) -> None:
         expect(others, "nothing has disturbed it")
         broken = (*ledger.spans(readings.work), *ledger.crashes)
         ends_us = {span.end_us for span in broken if min(other.first for other in others) < span.end <= claim.last}
-        ends_us.update(ledger.times_us[index] for index in (*claim.steps("restart-aborted"), *_late_rejections(claim)))
+        ends_us.update(
+            ledger.times_us[index]
+            for index in (*claim.steps("restart-aborted", "restore-aborted"), *_late_rejections(claim))
+        )
         ends_us = {end_us for end_us in ends_us if end_us >= claim.blame.least_end_us(turn)}
     claim.expect_time(*(end_us - turn.start_us for end_us in ends_us))
 
@@ -400,7 +405,7 @@ def _left_down(claim: Claim) -> Share:
             continue
         is_new = outage.first > claim.passage.first
         causes = claim.blame.causes(outage, _OUTAGES) if is_new and company else own if is_new else set()
-        is_aimed_at = kind in {"wait", "repair", "start", "failover", "resume"}
+        is_aimed_at = kind in {"wait", "repair", "start", "failover", "resume", "restore"}
         is_hindered = kind == "fail" and company and outage.subject not in claim.blame.down_without(claim.turns[0])
         if is_new and causes <= own:
             share.must.append(outage)
