@@ -10,16 +10,22 @@ from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.events import MoveNext
 from designer.engine.kernel.queries import storage_case
 from designer.engine.kernel.state import BACKUP, MOVEMENTS, Phase, VmCondition, VmData
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.backup import ENCRYPTED
 from designer.engine.narration.movement import explain_failed_move
 from designer.engine.operations.guest_power import boot_vm, why_not_booted
 from designer.resilience.cluster.failover_kind import FailoverKind
 
+_OF_AN_ATTACK = frozenset(
+    {StepKind.DATA_ENCRYPTED, StepKind.MIRROR_ENCRYPTED, StepKind.REPLICAS_ENCRYPTED, StepKind.BACKUPS_ATTACKED}
+)
+
 
 def record(context: EventContext, _vm_ids: Sequence[str], *, words: Narration, duration_us: int = 0) -> None:
     """Record a step that is about no single VM."""
-    context.record(words, phase=Phase.MANUAL, subject=BACKUP, before="–", duration_us=duration_us)
+    phase = Phase.DETECT if words.kind in _OF_AN_ATTACK else Phase.MANUAL
+    context.record(words, phase=phase, subject=BACKUP, before="–", duration_us=duration_us)
 
 
 def hold_off(context: EventContext, vm_ids: Sequence[str], *, data: VmData) -> None:

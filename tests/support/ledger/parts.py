@@ -28,6 +28,7 @@ _WITHOUT_NAME = {
     "witness": "witness",
     "the witness": "witness",
     "the standby cluster's witness": "witness:standby",
+    "ransomware attack": "ransomware",
     "mediator": "mediator",
     "the mediator": "mediator",
 }

@@ -149,15 +149,12 @@ def test_then_knows_the_words_on_the_screen(open_page, sample, words, command):
     assert page.operator.dialog.action().command.startswith(command)
 
 
-def test_then_says_that_ransomware_is_not_simulated_and_gives_the_time_of_a_restore(open_page):
+def test_the_card_of_ransomware_plays_the_attack_and_the_restore(open_page):
     page = open_page("three-variants", "two-plus-one")
-    page.ask_next_action()
 
-    page.operator.dialog.search.setText("ransom")
+    page.play_event("ransomware")
 
-    hint = page.operator.dialog.hint.text()
-    assert "are not simulated" in hint
-    assert "4.2\u00a0h" in hint
+    assert line_titles(page) == ["Ransomware attack", "Restore the VMs from backup"]
 
 
 @pytest.mark.every_case

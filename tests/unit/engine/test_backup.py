@@ -1,0 +1,162 @@
+"""Ransomware and restores. The tiers of ``two_tiers`` hold 2,000 and 8,000 GB, and are restored at 500 MB/s."""
+
+import pytest
+
+from designer.assessment.ransomware import attack_on, ransomware_story
+from designer.base.errors import SimulationRefused
+from designer.drawing.overlays.overlay import condition_in
+from designer.drawing.symbols.display_state import VmStatus
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration import backup as narration
+from designer.engine.simulation import Simulation
+from designer.engine.status.run_status import status_of
+from designer.film.next_action import next_action
+from designer.model.backup import CopyPlace, RepositoryPlace
+from tests.support.ledger.checker import findings_in
+from tests.support.ledger.designs import design_named
+from tests.support.ledger.stories import written_story
+from tests.support.operating import do, played, sequence
+from tests.support.restores import two_tiers, with_policy
+from tests.support.unstretched import single_site
+
+ATTACK, RESTORE = "fail ransomware", "restore all"
+DECISION_S, BOOT_S, DAY_S = 1800, 60, 86_400
+
+
+def locked(**changes):
+    return two_tiers(repository_immutable_days=14, **changes)
+
+
+def downtimes_s(timeline):
+    return {outage.vm: outage.length_us / 1e6 for outage in timeline.ended_outages}
+
+
+def kinds(timeline):
+    return [step.kind for step in timeline.steps]
+
+
+@pytest.mark.parametrize("clean_up_s", [0, 7200])
+def test_tiers_come_back_in_their_order_after_the_decision_and_the_clean_up(clean_up_s):
+    design = locked(clean_up_wait_s=clean_up_s)
+
+    timeline = played(design, ATTACK, RESTORE)
+
+    fixed_s = DECISION_S + clean_up_s + BOOT_S
+    assert downtimes_s(timeline) == pytest.approx({"vm-01": fixed_s + 4000, "vm-02": fixed_s + 20_000}, abs=2)
+    assert downtimes_s(timeline)["vm-02"] == pytest.approx(attack_on(design).recovery.time_s)
+    # A day, and the job that reads 5 % of 10,000 GB.
+    assert timeline.actions[-1].lost_us / 1e6 == pytest.approx(DAY_S + 1000, abs=2)
+
+
+def test_time_that_has_passed_counts_towards_the_decision():
+    timeline = played(locked(), ATTACK, "wait 3600", RESTORE)
+
+    assert downtimes_s(timeline)["vm-01"] == pytest.approx(3600 + 4000 + BOOT_S, abs=2)
+
+
+def test_a_sound_vm_is_taken_back_to_its_backup_while_the_others_run():
+    timeline = played(locked(), "restore vm-01")
+
+    assert downtimes_s(timeline) == pytest.approx({"vm-01": DECISION_S + 4000 + BOOT_S}, abs=2)
+    assert timeline.actions[0].lost_us > DAY_S * 1e6
+
+
+@pytest.mark.parametrize(
+    ("make", "lines", "reason"),
+    [
+        (lambda: single_site(2, vms=2), (ATTACK, RESTORE), narration.NO_BACKUP),
+        (lambda: two_tiers(immutable_days=0), (ATTACK, RESTORE), narration.NO_SAFE_BACKUP),
+        (locked, (RESTORE,), narration.NOTHING_TO_RESTORE),
+        (locked, (ATTACK, "fail nodes:site-p", RESTORE), narration.NO_SERVER),
+        (locked, ("fail site:site-p", RESTORE), narration.NO_ROOM),
+        (lambda: locked(copy_place=CopyPlace.NONE), ("fail site:site-p", RESTORE), narration.BACKUPS_DOWN),
+        (locked, (ATTACK, "restore vm-01", "restore vm-02@60"), narration.RESTORE_RUNS),
+        (locked, (ATTACK, "start vm-01"), narration.ENCRYPTED),
+        (lambda: design_named("restored-tier"), (ATTACK, "failover"), narration.REPLICAS_UNSAFE),
+    ],
+)
+def test_what_cannot_help_is_refused_with_its_reason(make, lines, reason):
+    assert played(make(), *lines).actions[-1].refusal == reason
+
+
+def test_ransomware_is_not_repaired():
+    with pytest.raises(SimulationRefused, match="restore all"):
+        Simulation(locked()).play(do("repair ransomware"))
+
+
+def test_a_node_that_returns_starts_no_encrypted_vm():
+    design = locked()
+
+    timeline = played(design, ATTACK, "fail node:p1", "repair node:p1")
+
+    assert status_of(design, timeline.end).running_count == 0
+
+
+def test_a_mirror_has_the_damage_at_once_and_a_replica_after_its_interval():
+    def times_s(name, kind):
+        return [step.time_us / 1e6 for step in played(design_named(name), ATTACK).steps if step.kind is kind]
+
+    assert times_s("srdf", StepKind.MIRROR_ENCRYPTED) == [0]
+    assert times_s("restored-tier", StepKind.MIRROR_ENCRYPTED) == []
+    assert times_s("restored-tier", StepKind.REPLICAS_ENCRYPTED) == [300]
+
+
+def test_vms_without_a_replica_are_restored_at_the_standby_site_and_stay_there_after_the_repair():
+    design = design_named("restored-tier")
+
+    timeline = played(design, "fail site:site-p", "failover", RESTORE, "repair site:site-p")
+
+    assert timeline.still_down == ()
+    assert {design.node(vm.node).site for vm in timeline.end.vms} == {"site-s"}
+    assert sorted(dict(timeline.end.restore_losses)) == ["vm-03", "vm-04"]
+
+
+def test_a_restore_is_broken_off_with_the_site_of_its_backup():
+    design = with_policy(design_named("srdf"), repository_place=RepositoryPlace.SECONDARY, copy_place=CopyPlace.NONE)
+
+    timeline = played(design, ATTACK, RESTORE, f"fail site:site-s@{DECISION_S + 10}")
+
+    assert timeline.actions[1].is_cut_short
+    assert StepKind.DATA_RESTORED not in kinds(timeline)
+    assert {vm.data for vm in timeline.end.vms} == {"encrypted"}
+
+
+@pytest.mark.parametrize("lines", [(ATTACK,), ("fail site:site-p", "failover")])
+def test_the_next_action_is_the_restore(lines):
+    design = design_named("restored-tier")
+
+    assert next_action(design, sequence(*lines), played(design, *lines)).actions == (do(RESTORE),)
+
+
+def test_the_picture_shows_encrypted_data_and_a_restore_under_way():
+    design = locked()
+    timeline = played(design, ATTACK, RESTORE)
+
+    def shown_after(kind):
+        shown = condition_in(design, timeline.steps[kinds(timeline).index(kind)].state)
+        return {vm.status for vm in shown.vms.values()}, set(shown.store_notes)
+
+    assert shown_after(StepKind.DATA_ENCRYPTED) == ({VmStatus.ENCRYPTED}, {design.arrays[0].id})
+    assert shown_after(StepKind.RESTORE_STARTED) == ({VmStatus.RESTORING}, {design.arrays[0].id})
+    assert not condition_in(design, timeline.end).store_notes
+
+
+def test_only_a_design_with_a_backup_has_the_story():
+    assert ransomware_story(locked()) == (do(ATTACK), do(RESTORE))
+    assert ransomware_story(single_site(2, vms=2)) == ()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("restored-tier", "fail site:site-p; failover; restore all; fail node:s1; repair node:s1"),
+        ("restored-tier", "planned-failover; fail ransomware@40; restore all"),
+        ("restored-tier", "fail site:site-p; failover; restore all; fail ransomware; restore all; drain s1"),
+        ("srdf", "migrate vm-01 s1; fail ransomware@3; restore all; fail site:site-s@2000"),
+        ("s2d-stretch", "shutdown vm-01; fail ransomware; restore all; fail ransomware@1900; restore all"),
+        ("s2d-campus", "fail ransomware+node:p1; restore all"),
+    ],
+)
+def test_all_that_is_said_of_a_restore_is_true(name, text):
+    assert findings_in(written_story(name, text)) == []
