@@ -137,6 +137,8 @@ def test_a_count_of_vms_is_dragged_like_a_vm_and_asks_which_one(open_page):
     [
         (("article", "two-plus-one"), "fail Praha", "fail site:site-p"),
         (("active-active", "two-plus-two"), "fail links", "fail link:"),
+        (("three-variants", "two-plus-one"), "ransom", "fail ransomware"),
+        (("three-variants", "two-plus-one"), "restore erp-db", "restore vm-01"),
     ],
 )
 def test_then_knows_the_words_on_the_screen(open_page, sample, words, command):
