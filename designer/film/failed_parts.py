@@ -115,6 +115,9 @@ def without_working_copy(design: Design, state: ClusterState, vm_ids: Collection
 
 def has_lost_protected_vm(design: Design, state: ClusterState) -> bool:
     """Whether any VM is :func:`without_working_copy` although its tier does not rely on backup."""
+    if state.backup is not None and state.backup.new_vms:
+        protected = [vm.id for vm in design.vms if not is_from_backup(design, vm)]
+        return bool(without_working_copy(design, state, protected))
     return _loses_protected_vm(design, failed_in(state))
 
 

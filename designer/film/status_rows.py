@@ -5,8 +5,9 @@ from msgspec import Struct
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Role
+from designer.engine.backup.job import usable_backups
 from designer.engine.kernel.guest_status import GuestStatus
-from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition
+from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition, VmData
 from designer.engine.status.run_status import RunStatus, whole_sites_down
 from designer.film.failed_parts import FailedParts, has_lost_protected_vm
 from designer.infrastructure.storage.capacity.logs import log_volumes
@@ -94,6 +95,8 @@ def _copy_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
         value = msg_n("{count} of {n} volume", "{count} of {n} volumes", total, count=count)
     if not total:
         return StatusRow(_SECOND_COPY, msg_in("second copy", "not designed"), Role.DIM)
+    if count and _has_vms_with(state, VmData.ENCRYPTED):
+        return StatusRow(_SECOND_COPY, msg_in("second copy", "does not help"), Role.FAILED)
     return StatusRow(_SECOND_COPY, value, Role.ONLINE if count == total else Role.PENDING)
 
 
@@ -102,6 +105,10 @@ def _loss_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
 
     Disks without any working copy come before lost changes, unless their VM's tier relies on backup.
     """
+    if _has_vms_with(state, VmData.ENCRYPTED) and not usable_backups(design, state):
+        return StatusRow(_DATA_LOST, msg_in("loss of data", "no working copy"), Role.FAILED)
+    if _has_vms_with(state, VmData.ENCRYPTED) or _has_vms_with(state, VmData.RESTORING):
+        return StatusRow(_DATA_LOST, msg_in("loss of data", "since the backup"), Role.FAILED)
     if has_lost_protected_vm(design, state):
         return StatusRow(_DATA_LOST, msg_in("loss of data", "no working copy"), Role.FAILED)
     if status.outdated_copy is not None:
@@ -110,3 +117,7 @@ def _loss_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
         return StatusRow(_DATA_LOST, msg_in("loss of data", "none"), Role.ONLINE)
     value = msg("no bound") if status.lost_us is None else msg("up to {time}", time=duration_text(status.lost_us))
     return StatusRow(_DATA_LOST, value, Role.FAILED)
+
+
+def _has_vms_with(state: ClusterState, data: VmData) -> bool:
+    return state.backup is not None and any(vm.data is data for vm in state.vms)

@@ -60,9 +60,11 @@ def plan_restore(plan: Plan, state: ClusterState, target: str) -> RestoreJob | M
             return reason
         vms = list(asked)
 
-    sources = _usable_backups(design, backup, state)
-    if isinstance(sources, Message):
-        return sources
+    sources = usable_backups(design, state)
+    if not sources:
+        is_attacked = state.backup is not None and state.backup.has_encrypted_backups
+        is_none_safe = is_attacked and not backup.policy.survives_ransomware
+        return narration.NO_SAFE_BACKUP if is_none_safe else narration.BACKUPS_DOWN
     if not all(reaches_storage(plan, state, vm) for vm in vms if vm.id not in without_disks):
         return narration.NO_SERVER
 
@@ -73,13 +75,12 @@ def plan_restore(plan: Plan, state: ClusterState, target: str) -> RestoreJob | M
     return _job_of(chosen, preparation_s, without_disks)
 
 
-def _usable_backups(design: Design, backup: BackupPlan, state: ClusterState) -> list[Repository] | Message:
-    sources = surviving_backups(design, down_of(state))
-    if state.backup is not None and state.backup.has_encrypted_backups:
-        if not backup.policy.survives_ransomware:
-            return narration.NO_SAFE_BACKUP
-        sources = protected_sources(backup, sources)
-    return sources or narration.BACKUPS_DOWN
+def usable_backups(design: Design, state: ClusterState) -> list[Repository]:
+    """Return the backups that are neither down with their site nor encrypted."""
+    backup, sources = backup_plan(design), surviving_backups(design, down_of(state))
+    if backup is not None and state.backup is not None and state.backup.has_encrypted_backups:
+        return protected_sources(backup, sources)
+    return sources
 
 
 def _job_of(chosen: SiteRestore, preparation_s: float, without_disks: set[str]) -> RestoreJob | Message:

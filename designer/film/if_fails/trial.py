@@ -15,8 +15,9 @@ from itertools import pairwise
 from msgspec import Struct
 
 from designer.assessment.effects import FailureKind
+from designer.engine.backup.job import usable_backups
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.state import ClusterState, VmData
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.sequence.manual_start import configured_off_in
 from designer.engine.simulation import Simulation
@@ -27,7 +28,6 @@ from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.tiers import is_from_backup
-from designer.planning.restoring.choice import surviving_backups
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, format_target
 
 
@@ -180,16 +180,23 @@ def _play(
         down_count=len(aftermath.down),
         configured_off=tuple(sorted(configured_off)),
         planned_off_count=len(timeline.planned_off),
-        restored_count=len(without_copy & aftermath.down) if surviving_backups(design, down_of(end)) else 0,
+        restored_count=len(without_copy & aftermath.down) if usable_backups(design, end) else 0,
         loses_changes=any(result.lost_us != 0 for result in new_results),
         may_lose_changes=bool(aftermath.outdated) or leaves_lagging_copy,
-        loses_only_copy=bool(newly_without_copy - timeline.planned_off),
+        loses_only_copy=bool(newly_without_copy - timeline.planned_off) or _takes_last_backup(design, before, end),
         takes_active_copy=bool(taken),
         switches_storage=_has_switched(before, end),
         pauses_io=bool(ran) and timeline.io_pause_us > 0,
         redirects_io=bool(redirected & ran),
     )
     return result, [] if before.first else _losers_of_race(design, unattended)
+
+
+def _takes_last_backup(design: Design, before: ClusterState, after: ClusterState) -> bool:
+    """Whether VMs are encrypted, and lose the only backup from which they could come back."""
+    if before.backup is None or all(vm.data is not VmData.ENCRYPTED for vm in before.vms):
+        return False
+    return bool(usable_backups(design, before)) and not usable_backups(design, after)
 
 
 def _aftermath(simulation: Simulation, timeline: Timeline) -> Aftermath:

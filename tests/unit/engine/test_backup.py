@@ -2,16 +2,21 @@
 
 import pytest
 
+from designer.assessment.effects import FailureKind
 from designer.assessment.ransomware import attack_on, ransomware_story
 from designer.base.errors import SimulationRefused
+from designer.drawing.graphics.ink import Role
 from designer.drawing.overlays.overlay import condition_in
 from designer.drawing.symbols.display_state import VmStatus
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration import backup as narration
 from designer.engine.simulation import Simulation
 from designer.engine.status.run_status import status_of
+from designer.film.if_fails.trial import try_failure
 from designer.film.next_action import next_action
+from designer.film.status_rows import status_rows
 from designer.model.backup import CopyPlace, RepositoryPlace
+from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from tests.support.ledger.checker import findings_in
 from tests.support.ledger.designs import design_named
 from tests.support.ledger.stories import written_story
@@ -139,6 +144,25 @@ def test_the_picture_shows_encrypted_data_and_a_restore_under_way():
     assert shown_after(StepKind.DATA_ENCRYPTED) == ({VmStatus.ENCRYPTED}, {design.arrays[0].id})
     assert shown_after(StepKind.RESTORE_STARTED) == ({VmStatus.RESTORING}, {design.arrays[0].id})
     assert not condition_in(design, timeline.end).store_notes
+
+
+def test_status_calls_neither_the_second_copy_nor_the_data_sound_after_an_attack():
+    design = design_named("srdf")
+    end = played(design, ATTACK).end
+
+    vms, _, second_copy, data_lost = status_rows(design, end, status_of(design, end))
+
+    assert {vms.role, second_copy.role, data_lost.role} == {Role.FAILED}
+
+
+@pytest.mark.parametrize(("site_id", "has_safe_backup"), [("site-p", False), ("site-s", True)])
+def test_after_an_attack_the_site_of_the_safe_backup_has_the_only_copy(site_id, has_safe_backup):
+    simulation = Simulation(design_named("srdf"))
+    simulation.play(do(ATTACK))
+
+    result, *_ = try_failure(simulation, Loss(LossKind.SITE, site_id), FailureKind.SITE)
+
+    assert result.loses_only_copy is has_safe_backup
 
 
 def test_only_a_design_with_a_backup_has_the_story():
