@@ -207,7 +207,9 @@ def end_guest_start(context: EventContext, procedure: Procedure, stage: Stage) -
     narration = explain_running(plan.name(vm.id), plan.name(vm.node), outage_us, kept_us=None)
     narration = unless_cut_off(context, vm.id, narration)
     context.record_stage(narration, stage, subject=vm.id, before="starting", after="running")
-    context.reevaluate()  # its storage may have failed during the boot
+    # Its storage may have failed during the boot. Looking at all pairs for each of 1,000 restored VMs would be slow.
+    is_known_to_have_storage = vm.id in plan.group_index and has_storage(plan, context.state, vm.id, vm.node)
+    context.reevaluate(parts=not is_known_to_have_storage)
 
 
 def boot_unclustered(context: EventContext, node_ids: tuple[str, ...]) -> None:

@@ -118,7 +118,7 @@ class TwoClusters:
         run = self._run
         run.now_us, run.action = occasion
         self._protection.pass_time()
-        by_side = group_by(vm_ids, run.side_of) or {run.primary: ()}
+        by_side = group_by(vm_ids, run.side_of) or {run.primary: []}
         for side, own in by_side.items():
             with run.acting(side) as context:
                 carry_out(context, partial(_with_vms, operation, own))
