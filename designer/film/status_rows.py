@@ -95,7 +95,8 @@ def _copy_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
         value = msg_n("{count} of {n} volume", "{count} of {n} volumes", total, count=count)
     if not total:
         return StatusRow(_SECOND_COPY, msg_in("second copy", "not designed"), Role.DIM)
-    if count and _has_vms_with(state, VmData.ENCRYPTED):
+    is_attacked = state.backup is not None and state.backup.has_encrypted_backups
+    if count and is_attacked and any(vm.data is not VmData.SOUND for vm in state.vms):
         return StatusRow(_SECOND_COPY, msg_in("second copy", "does not help"), Role.FAILED)
     return StatusRow(_SECOND_COPY, value, Role.ONLINE if count == total else Role.PENDING)
 

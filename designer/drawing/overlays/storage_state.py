@@ -66,6 +66,7 @@ def store_notes(design: Design, state: ClusterState) -> dict[str, Message]:
         return {}
     pairs = {pair.id: pair for pair in state.pairs}
     notes: dict[str, Message] = {}
+    encrypted = msg("data encrypted")
     for vm in state.vms:
         if vm.data is VmData.SOUND:
             continue
@@ -73,8 +74,10 @@ def store_notes(design: Design, state: ClusterState) -> dict[str, Message]:
         stores: set[str | None] = set()
         for pair in (pairs[lun_id] for lun_id in design.vm(vm.id).luns):
             stores |= {pair.source, pair.target} if pair.state in REPLICATING_STATES else {pair.writable}
-        if is_encrypted and state.backup.has_encrypted_replicas and design.vm(vm.id).replicated:
-            stores.update(store.id for store in design.stores)
         for store_id in filter(None, stores):
-            notes[store_id] = msg("data encrypted") if is_encrypted else msg("restoring data")
+            notes[store_id] = encrypted if is_encrypted else msg("restoring data")
+        # A replica stays encrypted until its VM has been restored.
+        if state.backup.has_encrypted_replicas and design.vm(vm.id).replicated:
+            for store in design.stores:
+                notes.setdefault(store.id, encrypted)
     return notes

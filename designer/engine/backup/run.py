@@ -42,7 +42,7 @@ from designer.engine.kernel.state import (
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration import backup as narration
 from designer.engine.narration.group import explain_boot, explain_running
-from designer.engine.sequence.clusters import Clusters, Occasion, VmOperation
+from designer.engine.sequence.clusters import BareClusters, Occasion, VmOperation
 from designer.engine.sequence.rules import ActionRules
 from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.backup.restore import TierRestore
@@ -76,7 +76,7 @@ class _Task(NamedTuple):
 class WithBackup:
     """One run of a design, as :class:`designer.engine.sequence.clusters.RunningClusters` describes it."""
 
-    def __init__(self, clusters: Clusters) -> None:
+    def __init__(self, clusters: BareClusters) -> None:
         self._clusters = clusters
         self.plan, self.start, self.agenda = clusters.plan, clusters.start, clusters.agenda
         self.rules: ActionRules = BackupRules(clusters.plan, clusters.rules)
@@ -292,6 +292,8 @@ class WithBackup:
         self._note(losses=losses, is_restoring=bool(self._awaited))
         if not self._awaited:
             self._job = None
+            if all(vm.data is not VmData.ENCRYPTED for vm in self.state.vms):
+                self._note(has_encrypted_replicas=False)
 
         elsewhere = [vm_id for vm_id in tier.vms if vm_id in job.without_disks]
         words = narration.explain_data_restored(self.plan.design, tier.vms, is_elsewhere=bool(elsewhere))

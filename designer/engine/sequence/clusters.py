@@ -68,10 +68,10 @@ VmOperation = Callable[[EventContext, Sequence[str]], None]
 """Changes these VMs in the cluster that has them."""
 
 
-class Clusters(RunningClusters, Protocol):
+class BareClusters(RunningClusters, Protocol):
     """The clusters without their backup, which acts on them from outside."""
 
-    def branch(self) -> Clusters: ...
+    def branch(self) -> BareClusters: ...
 
     def apply(self, occasion: Occasion, operation: VmOperation, vm_ids: Sequence[str]) -> Iterable[Step]:
         """Carry out the operation in each cluster that has some of the VMs, or else in the first."""
