@@ -112,7 +112,10 @@ def test_the_scenarios_in_json_give_their_rows_figures_on_the_command_line(hospi
     assert (len(gold["vms"]), gold["vms_off"], gold["loses_data"]) == (8, 0, False)
     assert run["blackout_s"] == pytest.approx(gold["downtime_s"], abs=7)  # the bound of limits.md for 8 VMs
     assert (by_id["site", "Test"]["scenario"][-1], by_id["site", "Test"]["vms_off"]) == ("fail site:site-p", 4)
-    assert (by_id["ransomware", None]["scenario"], by_id["ransomware", None]["loses_data"]) == (None, True)
+    assert (by_id["ransomware", None]["scenario"], by_id["ransomware", None]["loses_data"]) == (
+        ["fail ransomware"],
+        True,
+    )
     assert by_id["memory", None]["scenario"] is None
 
 
