@@ -60,6 +60,7 @@ class ActionKind(StrEnum):
     CLEAR_QUARANTINE = "clear-quarantine"
     SHUTDOWN = "shutdown"
     START = "start"
+    RESTORE = "restore"
     FAILBACK = "failback"
     TEST_FAILOVER = "test-failover"
     END_TEST = "end-test"
@@ -72,11 +73,20 @@ class ActionKind(StrEnum):
 
 EVERY_MOVEMENT = "movement"
 """Cancel target that means all running and queued migrations."""
+EVERY_VM = "all"
+"""Restore target that means all VMs that are encrypted or have lost their disks."""
 
 FAULT_KINDS = frozenset({ActionKind.FAIL, ActionKind.REPAIR})
 """The kinds whose target is a fault expression, not an id."""
 RECOVERIES = frozenset(
-    {ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME, ActionKind.CLEAR_QUARANTINE}
+    {
+        ActionKind.REPAIR,
+        ActionKind.START,
+        ActionKind.FAILOVER,
+        ActionKind.RESUME,
+        ActionKind.CLEAR_QUARANTINE,
+        ActionKind.RESTORE,
+    }
 )
 """The kinds that can end an outage which another action has caused."""
 KINDS_WITH_DESTINATION = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE, ActionKind.MOVE_VOLUME})

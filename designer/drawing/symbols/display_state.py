@@ -26,6 +26,12 @@ class VmStatus(StrEnum):
     OFFLINE = "offline"
     FAILED = "failed"
     UNREACHABLE = "unreachable"
+    ENCRYPTED = "encrypted"
+    RESTORING = "restoring"
+
+
+OF_DAMAGED_VMS = frozenset({VmStatus.ENCRYPTED, VmStatus.RESTORING})
+"""Only a run with ransomware or a restore has these states."""
 
 
 class Health(StrEnum):
@@ -66,6 +72,8 @@ STATUS_ROLE: Mapping[VmStatus, Role] = MappingProxyType(
         VmStatus.OFFLINE: Role.OFFLINE,
         VmStatus.FAILED: Role.FAILED,
         VmStatus.UNREACHABLE: Role.PENDING,
+        VmStatus.ENCRYPTED: Role.FAILED,
+        VmStatus.RESTORING: Role.PENDING,
     }
 )
 STATUS_LETTER: Mapping[VmStatus, str] = MappingProxyType(
@@ -76,6 +84,8 @@ STATUS_LETTER: Mapping[VmStatus, str] = MappingProxyType(
         VmStatus.OFFLINE: "O",
         VmStatus.FAILED: "F",
         VmStatus.UNREACHABLE: "U",
+        VmStatus.ENCRYPTED: "E",
+        VmStatus.RESTORING: "B",
     }
 )
 """The letter of each state, not translated; the legend explains it."""
@@ -96,6 +106,10 @@ def status_name(status: VmStatus) -> Message:
             return msg_in("state of a VM", "failed")
         case VmStatus.UNREACHABLE:
             return msg_in("state of a VM", "unreachable")
+        case VmStatus.ENCRYPTED:
+            return msg_in("state of a VM", "encrypted")
+        case VmStatus.RESTORING:
+            return msg_in("state of a VM", "being restored")
 
 
 class VmDisplayState(Struct, frozen=True):
@@ -161,6 +175,7 @@ class DisplayState:
     ``paused`` are the LUNs whose I/O stands, and ``planned_off`` the VMs that are off as planned.
     ``paused_nodes`` accept no VMs. ``quarantined`` gives the time that is left to each such node, if it is known.
     ``test_copies`` are the copies of a test failover that boot or run, by the id of their VM.
+    ``store_notes`` say of an array or a pool that its data is encrypted or restored.
 
     With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
     its home in ``clusters_of(design).with_replicas``. To start the replica, put the VM on a standby node, PENDING and
@@ -177,6 +192,7 @@ class DisplayState:
     votes: Mapping[str, int] = field(default_factory=dict)
     targets: Mapping[str, str] = field(default_factory=dict)
     flows: tuple[MemoryTransfer, ...] = ()
+    store_notes: Mapping[str, Message] = field(default_factory=dict)
     failed_drives: Mapping[str, int] = field(default_factory=dict)
     paused: frozenset[str] = frozenset()
     replica: ReplicaArrow = field(default_factory=ReplicaArrow)

@@ -24,6 +24,7 @@ from designer.engine.kernel.state import (
     Phase,
     ProcedureKind,
     VmCondition,
+    VmData,
     VmState,
     Waiting,
 )
@@ -86,6 +87,8 @@ class ReplicaFailovers:
                 self._end_switching(vm.id)
         situation = ReplicaSituation.of(run)
         for sender in run.sides:
+            encrypted = [key for key in self._handed_over if run.vm(key).data is VmData.ENCRYPTED]
+            self._fail_unreached(sender, [vm_id for vm_id in encrypted if run.side_of(vm_id) is sender])
             if not (sender.running_nodes and any(map(is_work, sender.work))):
                 self._fail_unreached(sender, [vm.id for vm in situation.down_with_replica(sender)])
             busy = (task for task in sender.work if task.kind is not ProcedureKind.RETRY)
@@ -273,7 +276,8 @@ class ReplicaFailovers:
                 words, time_us = narration.explain_last_changes(name), stages.last_changes_us
                 context.record(words, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
             yield stages.last_changes_us
-        if not sender.vm(vm_id).is_held_off or vm_id not in self._protection.reachable:
+        is_ready = sender.vm(vm_id).is_held_off and sender.vm(vm_id).data is VmData.SOUND
+        if not is_ready or vm_id not in self._protection.reachable:
             self._turn_back(sender, vm_id)
             return
         self._protection.hand_over((vm_id,), sender)
@@ -311,7 +315,8 @@ class ReplicaFailovers:
         if not boots_on_its_host:
             self._end_switching(vm_id)
         with run.acting(sender) as context:
-            context.put_vm(replace(context.vm(vm_id), is_held_off=False))
+            vm = context.vm(vm_id)
+            context.put_vm(replace(vm, is_held_off=vm.data is not VmData.SOUND))
             context.conclude(vm_id, RunOutcome.FAILED)
             context.record(narration.explain_turned_back(run.design.name_of(vm_id)), phase=Phase.RESTART, subject=vm_id)
             context.reevaluate(parts=False)
@@ -424,6 +429,7 @@ def _take_over(context: EventContext, old: VmState) -> None:
     """Let a replica run in the place of the ``old`` copy. What befell it when it last ran here is forgotten."""
     replica = VmState(old.id, context.vm(old.id).node, VmCondition.OFF, 0, restarted=old.restarted)
     replica = replace(replica, unconverged_since_us=old.unconverged_since_us)
+    replica = replace(replica, data=old.data, is_held_off=old.data is not VmData.SOUND)
     context.put_vm(replace(replica, down_since_us=old.down_since_us, down_by=old.down_by, outage_us=old.outage_us))
     if (group := context.group(old.id)) is not None:
         context.put_group(GroupState(group.id, group.vm, group.owner, group.resources))

@@ -12,7 +12,7 @@ from functools import partial
 from designer.base.errors import UnknownElement
 from designer.base.texts import Message, msg, sentences
 from designer.engine.scripted_failover import with_failover
-from designer.engine.standard_scenarios import failures, moves
+from designer.engine.standard_scenarios import failures, moves, recoveries
 from designer.engine.standard_scenarios.offer import AD_HOC_ID, Offer, not_applicable
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
@@ -41,6 +41,7 @@ def of_actions(title: Message, *actions: Action) -> OfferMaker:
 
 MOVES: Mapping[str, OfferMaker] = {
     "planned-failover": of_actions(msg("Planned failover"), Action(kind=ActionKind.PLANNED_FAILOVER)),
+    "test-failover": recoveries.failover_test,
     "live-migration": moves.migration,
     "node-drain": moves.drain,
     "move-volume": moves.volume_move,
@@ -58,6 +59,7 @@ FAILURES: Mapping[str, OfferMaker] = {
     "drive-loss": failures.drive_loss,
     "witness-loss": of_actions(msg("The witness"), Action(kind=ActionKind.FAIL, target="witness")),
     "mediator-loss": of_actions(msg("The mediator"), Action(kind=ActionKind.FAIL, target="mediator")),
+    "ransomware": recoveries.ransomware,
 }
 _MAKERS = {**MOVES, **FAILURES}
 STANDARD_NAMES = tuple(_MAKERS)

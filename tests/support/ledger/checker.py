@@ -8,6 +8,7 @@ from tests.support.ledger import readings
 from tests.support.ledger.blame import Blame
 from tests.support.ledger.checks import (  # noqa: F401 - they register their checks
     after_repair,
+    backup,
     closeup,
     ending,
     equipment,

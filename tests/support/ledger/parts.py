@@ -28,6 +28,7 @@ _WITHOUT_NAME = {
     "witness": "witness",
     "the witness": "witness",
     "the standby cluster's witness": "witness:standby",
+    "ransomware attack": "ransomware",
     "mediator": "mediator",
     "the mediator": "mediator",
 }
@@ -45,6 +46,9 @@ ACTION_TITLES = {
     "Quick-migrate {name} to {node}": "quick",
     "Move {vm} to {node}": "move",
     "Move volume {volume} to {node}": "move-volume",
+    "Ransomware attack": "fail ransomware",
+    "Restore the VMs from backup": "restore all",
+    "Restore {name} from backup": "restore",
     "Prefer {name}": "prefer",
     "Drain {name}": "drain",
     "Evacuate {site}": "evacuate",

@@ -38,6 +38,7 @@ _MEANINGS = {
     ActionKind.EVACUATE: msg("Evacuating a site moves its VMs and their storage to the other site."),
     ActionKind.RESUME: msg("Resuming brings the VMs back."),
     ActionKind.START: msg("The time for starting leaves out the servers' own boot."),
+    ActionKind.RESTORE: msg("The time of a restore leaves out the search for a clean restore point."),
     ActionKind.FAILBACK: msg("Failing back returns the VMs to their usual servers."),
     ActionKind.TEST_FAILOVER: msg("A test failover starts isolated copies of the VMs, which no user reaches."),
     ActionKind.CLEAR_QUARANTINE: msg("A server that fails repeatedly is quarantined: the cluster does not use it."),

@@ -30,8 +30,6 @@ _TIME = re.compile(r"(?:^|\s)(?P<number>\d{1,11}(?:[.,]\d{1,6})?)\s*(?P<unit>[a-
 _WORD = re.compile(r"\w+")
 _MS_PER_UNIT = {"ms": 1, "m": 60_000, "h": 3_600_000, "s": 1000, "d": 86_400_000}
 """Milliseconds by the first letters of a unit, which English and Czech share."""
-_UNSIMULATED_WORDS = msg_in("search words", "restore backup ransomware encryption")
-_SHORTEST_KEYWORD = 4
 _USUAL_UNITS = ("m", "h", "s")
 
 _Entry = tuple[Choice, str]
@@ -153,12 +151,6 @@ class ActionSearch:
             case LunPair():
                 words = (msg("Volumes"),)
         return " ".join(map(self._context.text, words))
-
-    def asks_for_unsimulated(self, query: str) -> bool:
-        """Whether the query seems to ask for what is not simulated: a restore or ransomware."""
-        known = _folded(self._context.text(_UNSIMULATED_WORDS)).split()
-        typed = (word for word in _folded(query).split() if len(word) >= _SHORTEST_KEYWORD)
-        return any(keyword.startswith(word) for word in typed for keyword in known)
 
     def _entry(self, choice: Choice, words: str = "") -> _Entry:
         verb = verb_of(choice) if choice.what is None else FAIL

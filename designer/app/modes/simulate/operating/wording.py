@@ -19,6 +19,7 @@ _VERBS = {
     ActionKind.CLEAR_QUARANTINE: msg_in("menu of an element", "Clear its quarantine"),
     ActionKind.SHUTDOWN: msg_in("menu of an element", "Shut down"),
     ActionKind.START: msg_in("menu of an element", "Start"),
+    ActionKind.RESTORE: msg_in("menu of an element", "Restore from backup"),
 }
 
 
