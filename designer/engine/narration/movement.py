@@ -74,8 +74,7 @@ def explain_setup(vm: str, source: str, target: str, memory_mib: int, *, way: Mi
         )
     else:
         why = msg(
-            "Memory is reserved before the transfer starts. {network} is first in the VM's preference order: its own "
-            "list, or by default networks without a gateway first and cluster networks last.",
+            "Memory is reserved before the transfer starts. The copy uses the network {network}.",
             network=network,
         )
     return Narration(

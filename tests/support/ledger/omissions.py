@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from designer.base.texts import Message
 from tests.support.ledger import aims, readings
 from tests.support.ledger.checks.ending import ended_outages, lasting_outages
-from tests.support.ledger.checks.failover_test import copies_in
+from tests.support.ledger.checks.isolated_copies import copies_in
 from tests.support.ledger.checks.status import clusters_without_quorum, nodes_outside
 from tests.support.ledger.claims import Passage
 from tests.support.ledger.ledger import Ledger, Turn

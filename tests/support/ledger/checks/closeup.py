@@ -108,16 +108,16 @@ def stage(claim: Claim) -> None:
 _RESOURCE_CHANGES = {
     "The resource {resource} goes offline on {node}.": ("OFFLINE", None),
     "{node} stops {resource}": ("OFFLINE", None),
-    "{node} lets go of {vm}": ("OFFLINE", "vm"),
-    "{node} closes the settings of {vm}": ("OFFLINE", "configuration"),
-    "{node} detaches the disk of {vm}": ("OFFLINE", "disk"),
-    "{node} gives up control of the storage": ("OFFLINE", "enabler"),
+    "{node} lets go of {vm}": ("OFFLINE", "Virtual Machine"),
+    "{node} closes the settings of {vm}": ("OFFLINE", "Virtual Machine Configuration"),
+    "{node} detaches the disk of {vm}": ("OFFLINE", "Physical Disk"),
+    "{node} gives up control of the storage": ("OFFLINE", "Cluster Enabler"),
     "The resource {resource} comes online on {node}.": ("ONLINE", None),
     "{node} starts {resource}": ("ONLINE", None),
-    "The storage is ready for {node}": ("ONLINE", "enabler"),
-    "{node} attaches the disk of {vm}": ("ONLINE", "disk"),
-    "{node} loads the settings of {vm}": ("ONLINE", "configuration"),
-    "{node} takes charge of {vm}": ("ONLINE", "vm"),
+    "The storage is ready for {node}": ("ONLINE", "Cluster Enabler"),
+    "{node} attaches the disk of {vm}": ("ONLINE", "Physical Disk"),
+    "{node} loads the settings of {vm}": ("ONLINE", "Virtual Machine Configuration"),
+    "{node} takes charge of {vm}": ("ONLINE", "Virtual Machine"),
 }
 """Each sentence with the direction of the change, and the resource that it means if it does not name one."""
 

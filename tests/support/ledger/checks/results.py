@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from tests.support.ledger import aims, readings
 from tests.support.ledger.blame import Listing
-from tests.support.ledger.checks.failover_test import breaks_of_test_us
+from tests.support.ledger.checks.isolated_copies import breaks_of_test_us
 from tests.support.ledger.claims import IN_CAPTIONS, IN_RESULTS, Claim, Place, checks
 from tests.support.ledger.ledger import Ledger, Span
 from tests.support.ledger.phrases import amount_of, expect, reads_as

@@ -30,7 +30,7 @@ def test_what_was_written_in_the_last_two_cycles_goes_over_the_line():
     timeline, mirrored = ran(asynchronous(), moves()), ran(design(2, 1, vms=1), moves())
 
     paused = next(step for step in timeline.steps if step.after == "paused")
-    age_s = paused.duration_us / 1e6 + 1.0
+    age_s = paused.duration_us / 1e6 + 0.3 + 1.0  # the last pages, the VM's state, and going offline
     assert drained_s(timeline) == pytest.approx((60 - age_s) * 10 / LINE_MIB_S, rel=1e-4)
     assert timeline.blackout_us - mirrored.blackout_us == pytest.approx(drained_s(timeline) * 1e6, abs=1)
     assert (timeline.end.pairs[0].state.value, timeline.end.pairs[0].writable) == ("Consistent", "array-s")

@@ -39,12 +39,13 @@ def test_a_failure_that_needs_the_replicas_includes_the_failover_after_half_an_h
 
 
 def test_without_a_stretched_cluster_a_vm_migrates_to_its_neighbour() -> None:
-    planned, migration, *_ = standard_moves(replicated(vms=3), {})
+    planned, _test, migration, *_ = standard_moves(replicated(vms=3), {})
     at_one_site, *_ = standard_moves(single_site(vms=3), {})
 
     assert str(planned.title) == "Planned failover"
     assert migration.scenario.sequence[0].to == at_one_site.scenario.sequence[0].to == "p2"
-    assert [str(offer.title) for offer in standard_moves(replicated(1, 1, vms=1), {})] == ["Planned failover"]
+    between_two_hosts = standard_moves(replicated(1, 1, vms=1), {})
+    assert [str(offer.title) for offer in between_two_hosts] == ["Planned failover", "Test the failover"]
 
 
 def lan_failure(design, wanted):
