@@ -10,7 +10,7 @@ from msgspec import Struct
 
 from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, memory_text, percent_text
-from designer.drawing.graphics.geometry import Point, Rect, circle, joined, rounded_rectangle
+from designer.drawing.graphics.geometry import Point, Rect, circle, joined, rectangle, rounded_rectangle
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Mark, Path, area
@@ -189,6 +189,7 @@ def _page_mark(kind: PageState, corners: list[Point]) -> Mark:
         rings = joined(circle(box.centre, PAGE_SIZE / 2 - 1) for box in boxes)
         return Path(rings, Role.REPLICATION_TINT, Stroke(Role.REPLICATION, 2.4))
     if kind is PageState.RESERVED:
-        return Path(joined(rounded_rectangle(box.grown(-0.5), 1.5) for box in boxes), None, Stroke(Role.PRIMARY, 0.6))
+        # Square corners are stroked several times as fast, and a whole map of these is drawn in each frame of a fade.
+        return Path(joined(rectangle(box.grown(-0.5)) for box in boxes), None, Stroke(Role.PRIMARY, 0.6))
     squares = joined(rounded_rectangle(box, 1.8) for box in boxes)
     return area(squares, Role.PRIMARY if kind is PageState.CURRENT else Role.TRACK)

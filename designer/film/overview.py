@@ -1,7 +1,9 @@
 """Frames of the whole design, for failures and for runs that move several VMs."""
 
+from bisect import bisect_right
 from copy import replace
 from functools import lru_cache, partial
+from math import floor, isclose
 
 from designer.base.texts import Translator
 from designer.drawing.diagram.cluster_frames import is_cluster_outline
@@ -31,6 +33,7 @@ _SHOWING_PROGRESS = frozenset({*MOVEMENTS, ProcedureKind.RESYNC, ProcedureKind.P
 _MOST_FLOWS = 3
 """More lines would hide the diagram; the other migrations show at their VMs."""
 
+_MOST_SHOWN_STEPS, _STATES_PER_SECOND = 250, 3
 _CACHED_STILLS = 32
 _MARGIN = 8.0
 
@@ -75,14 +78,30 @@ class FilmOverview:
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the picture at a cue; before the first step, the healthy cluster."""
         is_closing = cue.beat == len(self._script.beats) - 1
-        step = len(self._timeline.steps) if is_closing else cue.step
-        items, arrows = self._still(step, self._in_progress(cue, reduced_motion=reduced_motion))
+        shown = self._calmed(cue)
+        step = len(self._timeline.steps) if is_closing else shown.step
+        items, arrows = self._still(step, self._in_progress(shown, reduced_motion=reduced_motion))
         if arrows:
             position = 0 if reduced_motion else int(self._script.screen_time_of(cue) * POSITIONS) % POSITIONS
             items += tuple(change_items(arrows, position, self._lettering.weight))
         if not reduced_motion and (journeys := self._journeys.at(cue)):
             items = self._vms.with_journeys(items, journeys)
         return ordered((*items, self._strip.clocks(cue.step, cue.time_us)) if self._strip else items)
+
+    def _calmed(self, cue: Cue) -> Cue:
+        """Return the cue whose state is drawn. In a beat of very many steps, a new state in each frame would flicker.
+
+        Such a beat shows a few states a second, and the VMs travel smoothly over them.
+        """
+        beat = self._script.beats[cue.beat]
+        if len(beat.steps) <= _MOST_SHOWN_STEPS or cue.progress >= 1:
+            return cue
+        now_s = self._script.screen_time_of(cue)
+        if isclose(now_s, beat.end_s, abs_tol=0.001):
+            return cue
+        shown_s = floor(now_s * _STATES_PER_SECOND) / _STATES_PER_SECOND
+        step = max(bisect_right(self._script.starts_s, shown_s) - 1, beat.steps.start)
+        return Cue(cue.beat, step, self._timeline.times_us[step])
 
     def _in_progress(self, cue: Cue, *, reduced_motion: bool) -> tuple[Interval, ...]:
         """Return the migrations, resyncs and repairs at the cue; only these change the picture within a step."""

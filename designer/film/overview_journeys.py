@@ -15,7 +15,7 @@ from designer.film.overview_vms import VmJourney
 from designer.film.script import Script
 
 _JOURNEY_S = 1.6
-_MOST_PER_BEAT = 48
+_MOST_PER_BEAT = 12
 """More VMs in the air would hide the diagram. A sample of them then travels, and the nodes count them all."""
 
 
