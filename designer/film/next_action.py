@@ -18,6 +18,7 @@ from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.guest_status import GuestStatus, is_powered_on, own_status
 from designer.engine.kernel.queries import running_in_quarantine
 from designer.engine.kernel.state import NodeCondition, QuorumState, Waiting
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Step, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.lines import line_title
@@ -403,12 +404,16 @@ class _Administrator:
 
     def _fail_over(self) -> Iterator[_Proposal]:
         """Start the Hyper-V replicas of the VMs that stay down."""
-        if (
-            self._state.replica is not None
-            and not self._configured_off.issuperset(self._timeline.left_down)
-            and Loss(LossKind.FAILOVER) not in self._done_ms
-        ):
+        if self._state.replica is None or self._configured_off.issuperset(self._timeline.left_down):
+            return
+        done_ms = self._done_ms.get(Loss(LossKind.FAILOVER))
+        if done_ms is None or self._is_failover_needed_after(done_ms):
             yield replace(self._plain(Action(kind=ActionKind.FAILOVER)), earliest_ms=self._decided_ms)
+
+    def _is_failover_needed_after(self, done_ms: int) -> bool:
+        """Whether a VM has gone down since the last failover, such as one that was only paused at that time."""
+        later_steps = takewhile(lambda step: step.time_us // US_PER_MS > done_ms, reversed(self._timeline.steps))
+        return any(step.kind is StepKind.FAILOVER_NEEDED for step in later_steps)
 
     def _start_waiting_vms(self, *, with_configured_off: bool = False) -> _Proposal:
         """Start the VMs that the cluster leaves off. Those that are set to No auto start are no part of a recovery."""

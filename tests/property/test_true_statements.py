@@ -58,6 +58,7 @@ def test_every_statement_about_a_story_is_true(seed):
         ("article", "fail link:san-p1"),
         ("storage-replica-1+1", "fail node:p1; repair node:p1"),
         ("single-host", "fail vm:vm-01"),
+        ("two-clusters:5303", "drain p2"),
         ("storage-replica-1+1", "fail nic:p1/net-client; drain s1"),
     ],
 )

@@ -344,6 +344,9 @@ _OF_STORAGE: dict[str, _Holds] = {
     "The arrays have no connectivity to each other.": _has_fault,
     "The nodes cannot replicate between the sites.": _has_fault,
     "The pool is offline.": lambda _, state: state.pools_offline,
+    "Storage Replica requires Windows Server 2016 or newer on every node": lambda claim, _: any(
+        node.os < "2016" for node in claim.ledger.design.nodes
+    ),
     "replication cannot be reversed": lambda claim, state: state.no_swap or _has_fault(claim, state),
     "the R1/R2 roles cannot be swapped": lambda claim, state: state.no_swap or _has_fault(claim, state),
     "reversing the replication of {lun} fails": lambda claim, state: _pairs(claim, state)[0].id in state.no_swap,
