@@ -154,7 +154,7 @@ class VmCard:
         edge = Stroke(Role.DIM, 1.2, (5.0, 4.0)) if is_outline else Stroke(Role.TEXT, 1.6)
         style = Style(_NAME_SIZE, Face.SEMIBOLD, Role.DIM if is_outline else Role.TEXT)
         room = Rect(box.x + _NAME_INDENT, box.y + 1, box.width - 3 * _NAME_INDENT - _SHEET_WIDTH, _NAME_HEIGHT)
-        marks = [card(box, _RADIUS, Role.PANEL, edge), *self._lettering.whole(self._vm_name, room, style)]
+        marks: list[Mark] = [card(box, _RADIUS, Role.PANEL, edge), *self._lettering.whole(self._vm_name, room, style)]
         if has_settings:
             marks += _sheet(self._sheet_place(node_id))
         if is_outline:

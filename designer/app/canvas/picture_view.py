@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from msgspec import Struct
 from PySide6.QtCore import QMargins, QPoint, QPointF, QRect, QRectF, QSize, Qt, QTimer, Signal
 from PySide6.QtGui import QPainter, QResizeEvent
 from PySide6.QtWidgets import QFrame, QGraphicsScene, QGraphicsView, QWidget
@@ -14,6 +13,7 @@ from designer.app.canvas.rendering.grid_dots import paint_dots
 from designer.app.canvas.rendering.overview import SimplifiedScene, paint_site_names
 from designer.app.canvas.rendering.pixel_cache import ViewCache
 from designer.app.canvas.rendering.qt_marks import filling, rect_f
+from designer.app.services.saved_view import HeldView, SavedView
 from designer.drawing.diagram.level_of_detail import is_tiny
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.ink import Palette, Role
@@ -44,27 +44,6 @@ _ADORNMENT_MARGINS = QMargins(24, 24, 24, 24)
 """Pixel margin around an item that holds its outline, handles and padlock."""
 _SETTLE_MS = 90
 """Debounce time after the last zoom or scroll step before a full-quality repaint."""
-
-
-class _HeldView(Struct, frozen=True):
-    """The view as it was before a panel opened."""
-
-    window: QSize
-    room: QSize
-    scale: float
-    position: QPoint
-
-
-class SavedView(Struct, frozen=True):
-    """The view of a diagram as the user left it for another diagram."""
-
-    scale: float
-    position: QPoint
-    room: QSize
-    is_fitted: bool
-    showed_all: bool
-    edited_in: QSize | None
-    held: _HeldView | None
 
 
 def _create_viewport() -> QWidget:
@@ -110,7 +89,7 @@ class PictureView(QGraphicsView):
         self._adornments = Adornments()
         self._shows_grid = True
         self._is_fitted = True
-        self._held: _HeldView | None = None
+        self._held: HeldView | None = None
         self._edited_in: QSize | None = None
         """The size of the window at the last edit, unless the diagram has been fitted since."""
         self._earlier_views: dict[QSize, tuple[float, QPoint]] = {}
@@ -209,11 +188,11 @@ class PictureView(QGraphicsView):
     def keep_zoom(self) -> None:
         """Keep the zoom while a panel that is about to open takes room, until the window is resized."""
         if self._held is None and self.isVisible():
-            self._held = _HeldView(
+            self._held = HeldView(
                 self.window().size(), self.viewport().size(), self.current_scale, self._scroll_position()
             )
 
-    def _make_room(self, held: _HeldView) -> None:
+    def _make_room(self, held: HeldView) -> None:
         """Return to the held view, and scroll what the panels hide of it into sight, above all the selection."""
         self._set_scale(held.scale)
         self._shift(held.position - self._scroll_position())

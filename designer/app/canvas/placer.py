@@ -9,7 +9,6 @@ from designer.app.formatting.descriptions import ROLE_ICONS
 from designer.app.services.presets import Preset, PresetLibrary
 from designer.base.errors import EditRefused
 from designer.base.texts import Message, as_message, msg, msg_in
-from designer.editing.commands.backup import AddBackup
 from designer.editing.commands.drawn_shapes import DrawShape, draw_box
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.icon_boxes import AddIconBox
@@ -21,6 +20,7 @@ from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.layout.bounds import Box, boxes, site_at
 from designer.editing.layout.slots import dropped_card
 from designer.editing.quick_fixes import missing_parts
+from designer.editing.requirements.add_backup import AddBackup
 from designer.editing.support.allowed_connections import placement_refusal
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command

@@ -16,7 +16,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QAbstractButton, QLineEdit, QStackedWidget, QTabBar, QTabWidget
 
 if TYPE_CHECKING:
-    from designer.app.canvas.picture_view import SavedView
+    from designer.app.services.saved_view import SavedView
     from designer.base.texts import Language
     from designer.importing.as_built.collected import CollectedCluster
     from designer.model.view import View
