@@ -123,6 +123,12 @@ class SingleEffects(Struct, frozen=True):
         """Summarise these kinds of failure; None if nothing of these kinds can fail."""
         return worst_case(self.of(*kinds))
 
+    def worst_on_card(self, kind: FailureKind) -> WorstCase | None:
+        """Summarise the failures that the card of this kind stands for. That of the links covers all connections."""
+        kinds = CONNECTION_KINDS if kind is FailureKind.LINK else (kind,)
+        # Of equally harmless failures the first is shown, so the links come before the witness.
+        return worst_case(tuple(effect for own_kind in kinds for effect in self.of(own_kind)))
+
     def worst(self, *kinds: FailureKind) -> Effect | None:
         """Return the gravest effect of these kinds."""
         summary = self.worst_case(*kinds)

@@ -4,13 +4,12 @@ from collections.abc import Iterator
 from copy import replace
 
 from designer.assessment.assess import Assessment
-from designer.assessment.effects import CONNECTION_KINDS, FailureKind, single_effects
+from designer.assessment.effects import FailureKind, single_effects
 from designer.assessment.failure_answers import RESTORE, OverviewAnswer, attack_answer, failure_answer
 from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.ransomware import attack_on
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
-from designer.assessment.worst_case import WorstCase, worst_case
 from designer.base.texts import Message, msg
 from designer.comparison.summary.quotes import failover_answer, tiers_note, unknown_answer
 from designer.editing.unfinished import missing_steps
@@ -33,7 +32,7 @@ def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
         return _unrated(msg("No VMs yet"), msg("Add a VM to see what a failure does to it."))
     if len(at_start(design).idle) == len(design.vms):
         return _unrated(msg("No VM can run yet"), msg("The VMs need storage and a cluster with quorum."))
-    answers = {kind: failure_answer(design, kind, _worst_case(design, kind)) for kind in _KINDS}
+    answers = {kind: failure_answer(design, kind, single_effects(design).worst_on_card(kind)) for kind in _KINDS}
     if not design.network_links and not (design.is_single_site and is_unstretched(design)):
         answers[FailureKind.LINK] = OverviewAnswer(
             msg("No link yet"), msg("Link two sites to see what a link failure does.")
@@ -51,20 +50,12 @@ def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
     return *unrated, *attack
 
 
-def _worst_case(design: Design, kind: FailureKind) -> WorstCase | None:
-    """Return the worst failure of an answer. That for a link covers what the row of Compare covers."""
-    kinds = CONNECTION_KINDS if kind is FailureKind.LINK else (kind,)
-    singles = single_effects(design)
-    # Of equally harmless failures the first is shown, so the links come before the witness.
-    return worst_case(tuple(effect for own_kind in kinds for effect in singles.of(own_kind)))
-
-
 def _held_against_rows(design: Design, answers: dict[FailureKind, OverviewAnswer]) -> Iterator[OverviewAnswer]:
     """Yield the answers, without a figure that the table of requirements withholds or gives otherwise."""
     table = judged_table(Assessment(design).without_availability_check())
     site = table.overall(RowId.SITE)
     for kind, answer in answers.items():
-        worst = _worst_case(design, kind)
+        worst = single_effects(design).worst_on_card(kind)
         if worst and (unknown := unknown_answer(design, is_of_server=kind is FailureKind.NODE)):
             yield unknown
         elif worst and (instead := failover_answer(table, worst.gravest)):

@@ -75,6 +75,15 @@ def plan_restore(plan: Plan, state: ClusterState, target: str) -> RestoreJob | M
     return _job_of(chosen, preparation_s, without_disks)
 
 
+def restore_obstacle(design: Design, state: ClusterState) -> Message | None:
+    """Return why the VMs that need the design's backup cannot have it, short of a repair or new hardware; else None."""
+    if backup_plan(design) is None:
+        return None
+    job = plan_restore(Plan(design), state, EVERY_VM)
+    lasting = (narration.NO_SAFE_BACKUP, narration.BACKUPS_DOWN, narration.NO_ROOM)
+    return job if isinstance(job, Message) and job in lasting else None
+
+
 def usable_backups(design: Design, state: ClusterState) -> list[Repository]:
     """Return the backups that are neither down with their site nor encrypted."""
     backup, sources = backup_plan(design), surviving_backups(design, down_of(state))
@@ -120,6 +129,13 @@ def vms_without_disks(design: Design, state: ClusterState, vms: Collection[VmSta
         if is_lost:
             lost.add(vm.id)
     return lost
+
+
+def exposed_vms(plan: Plan, state: ClusterState) -> list[str]:
+    """Return the VMs whose disks ransomware can encrypt, which takes a running server that can write to them."""
+    # A VM for which the design has no room has never run.
+    existing = [vm for vm in state.vms if vm.condition in ON_A_NODE or vm.down_since_us is not None]
+    return [vm.id for vm in existing if vm.condition in ON_A_NODE or reaches_storage(plan, state, vm)]
 
 
 def _why_sound_vm_stays(plan: Plan, state: ClusterState, vm: VmState) -> Message | None:

@@ -21,7 +21,7 @@ from msgspec.structs import replace
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS, US_PER_S, microseconds
 from designer.engine.backup import guests
-from designer.engine.backup.job import RestoreJob, plan_restore, reaches_storage, vms_without_disks
+from designer.engine.backup.job import RestoreJob, exposed_vms, plan_restore, reaches_storage, vms_without_disks
 from designer.engine.backup.new_vms import NewVms, as_clusters_see, emptiest_host, free_memory_mib, usable_nodes
 from designer.engine.backup.rules import BackupRules
 from designer.engine.kernel.copying import with_own_collections
@@ -221,8 +221,7 @@ class WithBackup:
     def _attack(self) -> Iterator[Step]:
         design = self.plan.design
         yield from self._break_off(narration.NEW_ATTACK)
-        # A VM for which the design has no room has never run.
-        vm_ids = [vm.id for vm in self.state.vms if vm.condition in ON_A_NODE or vm.down_since_us is not None]
+        vm_ids = exposed_vms(self.plan, self.state)
         self._note(has_encrypted_backups=True, has_encrypted_replicas=False)
         yield from self._hold_off(vm_ids, VmData.ENCRYPTED)
         yield from self._record(narration.explain_attack(design, vm_ids))
@@ -231,7 +230,8 @@ class WithBackup:
         mirrored = [pair.id for pair in self.state.pairs if pair.target is not None and pair.state in _MIRRORING]
         pools = {pool.id for pool in design.pools if pool.site is None}
         mirrored += [lun.id for lun in design.luns if lun.r2 is None and not pools.isdisjoint(lun.arrays)]
-        if mirrored := [lun_id for lun_id in mirrored if lun_id not in logs and self.plan.vms_of_lun[lun_id]]:
+        attacked = {lun_id for vm_id in vm_ids for lun_id in self.plan.vms[vm_id].luns}
+        if mirrored := [lun_id for lun_id in mirrored if lun_id not in logs and lun_id in attacked]:
             yield from self._record(narration.explain_mirror_encrypted(design, mirrored))
         yield from self._record(narration.explain_backups_after_attack(backup_plan(design)))
 

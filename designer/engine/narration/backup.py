@@ -34,9 +34,12 @@ DESTINATION_LOST = msg("No running server reaches the storage to restore onto.")
 
 
 def explain_attack(design: Design, vm_ids: Collection[str]) -> Narration:
+    if not vm_ids:
+        why = msg("No running server can write to their disks.")
+        return Narration(msg("The ransomware does not reach the VMs"), why, _NOTHING, _SOURCE, StepKind.DATA_ENCRYPTED)
     return Narration(
         msg("Ransomware encrypts the data of {who}", who=vms_text(design, vm_ids)),
-        msg("The hardware still works, but a restart or a failover would find the same encrypted disks."),
+        msg("A restart or a failover does not help, because it would find the same encrypted disks."),
         msg("The VMs would keep serving their users."),
         _SOURCE,
         StepKind.DATA_ENCRYPTED,
@@ -68,7 +71,9 @@ def explain_backups_after_attack(plan: BackupPlan | None) -> Narration:
         text, why = msg("There is no backup to go back to"), msg("The design has no backup policy.")
     elif plan.policy.survives_ransomware:
         text = msg("The attack cannot change the protected backup")
-        why = msg("A backup that is immutable or offline cannot be encrypted or deleted.")
+        why = msg(
+            "A backup that is immutable or offline cannot be encrypted. We assume that its last restore point is clean."
+        )
     else:
         text = msg("The backups are encrypted too")
         why = msg("No backup is immutable or offline, so all data can be lost.")

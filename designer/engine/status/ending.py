@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import duration_text
+from designer.engine.backup.job import restore_obstacle
 from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.outages import OutageKind
 from designer.engine.kernel.queries import seen_at
@@ -303,12 +304,25 @@ def _off_as_planned(design: Design, timeline: Timeline) -> Iterator[Message]:
     if crashed:
         yield msg("Off after a shutdown that was cut short: {names}.", names=named(design, crashed))
     if timeline.planned_off:
-        yield planned_off_text(len(timeline.planned_off))
+        yield from _planned_off_texts(design, timeline)
+
+
+def _planned_off_texts(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Count the VMs whose tier relies on backup. Promise their restore only if nothing prevents it."""
+    count = len(timeline.planned_off)
+    obstacle = restore_obstacle(design, timeline.end)
+    if obstacle is None:
+        yield planned_off_text(count)
+    else:
+        yield msg_n("{n} VM stays off as planned.", "{n} VMs stay off as planned.", count)
+        yield msg("A restore from backup is not possible now, because {reason}.", reason=obstacle)
 
 
 def _test_text(timeline: Timeline) -> Message | None:
     """Say what the last test failover has shown; None without one whose copies have finished starting."""
     for result in reversed(timeline.actions):
+        if result.action.kind is ActionKind.FAIL and result.vms_down:
+            return None  # the story has turned to a real outage
         for step in result.test_steps:
             if step.kind is StepKind.TEST_READY:
                 return msg_n(

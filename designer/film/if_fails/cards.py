@@ -20,6 +20,7 @@ from designer.base.texts import (
     capitalised,
     msg,
     msg_in,
+    msg_n,
     sentences,
     with_aside,
     with_commas,
@@ -78,7 +79,7 @@ def worse_texts(design: Design, outlook: Outlook) -> tuple[Message, ...]:
 
 
 def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind) -> OverviewAnswer:
-    result = outlook.worst(kind)
+    result = outlook.on_card(kind)
     if result is None:
         return _NOTHING_LEFT
     event = msg("Failure: {what}.", what=describe(design, ((result.loss,),)))
@@ -87,11 +88,11 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
     card = OverviewAnswer(_label(design, result), reason, _note(design, result), _tone(design, result), result.event)
     if outlook.are_vms_down and _changes_nothing(result):
         return OverviewAnswer(msg("No further impact"), event, event=result.event)
-    usual = designed.worst(kind)
+    usual = designed.on_card(kind)
     if is_reduced or usual is None or _outline(usual) != _outline(result):
         return card
     # Design also judges the targets and the services, and the same outcome must not get two names or two colours.
-    assessed = failure_answer(design, kind, single_effects(design).worst_case(kind), with_time=False)
+    assessed = failure_answer(design, kind, single_effects(design).worst_on_card(kind), with_time=False)
     return card if assessed.tone is None else replace(card, text=assessed.text, tone=assessed.tone)
 
 
@@ -172,6 +173,8 @@ def _data_note(design: Design, result: TrialResult) -> Message | None:
         return msg("changes are lost")
     if result.may_lose_changes:
         return msg("data may be lost")
+    if result.loses_only_copy and result.has_no_backup_left:
+        return msg("no copy or backup is left")
     is_in_label = _is_all_restored(result)
     return failure_words_of(design).data_of_stranded_vms if result.loses_only_copy and not is_in_label else None
 
@@ -180,7 +183,7 @@ def _planned_note(result: TrialResult) -> Message | None:
     if _is_all_restored(result):
         return None
     if result.restored_count:
-        return msg("{count} from backup", count=result.restored_count)
+        return msg_n("{n} VM needs a restore", "{n} VMs need a restore", result.restored_count)
     return left_out_note(result.planned_off_count, result.planned_off_count) if result.planned_off_count else None
 
 

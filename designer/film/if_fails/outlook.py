@@ -10,21 +10,20 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec import Struct
 
-from designer.assessment.effects import FailureKind, single_losses
+from designer.assessment.effects import CONNECTION_KINDS, FailureKind, single_losses
 from designer.base.lazy import cached_property
 from designer.engine.simulation import Simulation
 from designer.engine.status.run_status import RunStatus, status_of
 from designer.film.failed_parts import FailedParts
 from designer.film.if_fails.trial import TrialResult, aftermath_without_failure, try_failure
 from designer.model.design import Design
-from designer.model.link import SanLink
 from designer.model.scenario import USUAL_START_MIN, Action
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 
 KINDS = (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK, FailureKind.ARRAY)
 """The kinds of failure that have a card."""
-_ON_CARD = {FailureKind.PATH: FailureKind.LINK, FailureKind.ARBITER: FailureKind.LINK}
-"""The witness or a path to it shows on the card of the links, but only while its failure ends worse than designed."""
+_ON_CARD = dict.fromkeys(CONNECTION_KINDS, FailureKind.LINK)
+"""The card of the links also stands for the witness, and for the paths to it and to the storage."""
 MOST_VMS_UNASKED = 200
 """In a larger design, the protection of a whole scenario is computed only on request."""
 _FEW_VMS_SHARE = 0.1
@@ -54,6 +53,12 @@ class Outlook(Struct, frozen=True):
         of_kind = [result for result in self.worse if kind in {result.kind, _ON_CARD.get(result.kind)}]
         of_kind = of_kind or [result for result in self.effects if result.kind is kind]
         return max(of_kind, key=lambda result: result.gravity, default=None)
+
+    def on_card(self, kind: FailureKind) -> TrialResult | None:
+        """Return the effect that the card of this kind shows. No failure that the card stands for is graver."""
+        worst = self.worst(kind)
+        others = [result for result in self.effects if result.kind is not kind and _ON_CARD.get(result.kind) is kind]
+        return max(filter(None, (worst, *others)), key=lambda result: result.gravity, default=None)
 
 
 class Lookout:
@@ -144,13 +149,8 @@ class Lookout:
 
 
 def _working_parts(simulation: Simulation) -> Iterator[tuple[Loss, FailureKind]]:
-    """Yield the single failures that can still happen, but for the paths to the storage.
-
-    The site of the witness counts as a site.
-    """
+    """Yield the single failures that can still happen. The site of the witness counts as a site."""
     failed = FailedParts(simulation.design, simulation.state)
     for loss, designed_kind in single_losses(simulation.design).items():
-        kind = FailureKind.SITE if loss.kind is LossKind.SITE else designed_kind
-        is_to_storage = loss.kind is LossKind.PATH or isinstance(simulation.design.find(loss.id), SanLink)
-        if failed.can_fail(loss) and not is_to_storage:
-            yield loss, kind
+        if failed.can_fail(loss):
+            yield loss, FailureKind.SITE if loss.kind is LossKind.SITE else designed_kind

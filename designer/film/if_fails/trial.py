@@ -23,6 +23,7 @@ from designer.engine.sequence.manual_start import configured_off_in
 from designer.engine.simulation import Simulation
 from designer.film.failed_parts import without_working_copy
 from designer.film.replay import recover
+from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.array import PairState
 from designer.model.design import Design
@@ -83,6 +84,8 @@ class TrialResult(Struct, frozen=True):
     loses_changes: bool = False
     may_lose_changes: bool = False
     loses_only_copy: bool = False
+    has_no_backup_left: bool = False
+    """Whether the design has backups, but all are down or encrypted."""
     takes_active_copy: bool = False
     switches_storage: bool = False
     pauses_io: bool = False
@@ -184,6 +187,7 @@ def _play(
         loses_changes=any(result.lost_us != 0 for result in new_results),
         may_lose_changes=bool(aftermath.outdated) or leaves_lagging_copy,
         loses_only_copy=bool(newly_without_copy - timeline.planned_off) or _takes_last_backup(design, before, end),
+        has_no_backup_left=backup_plan(design) is not None and not usable_backups(design, end),
         takes_active_copy=bool(taken),
         switches_storage=_has_switched(before, end),
         pauses_io=bool(ran) and timeline.io_pause_us > 0,

@@ -8,6 +8,7 @@ from designer.base.errors import SimulationRefused
 from designer.drawing.graphics.ink import Role
 from designer.drawing.overlays.overlay import condition_in
 from designer.drawing.symbols.display_state import VmStatus
+from designer.engine.backup.job import restore_obstacle
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration import backup as narration
 from designer.engine.simulation import Simulation
@@ -22,6 +23,7 @@ from tests.support.ledger.designs import design_named
 from tests.support.ledger.stories import written_story
 from tests.support.operating import do, played, sequence
 from tests.support.restores import two_tiers, with_policy
+from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
 
 ATTACK, RESTORE = "fail ransomware", "restore all"
@@ -184,3 +186,30 @@ def test_only_a_design_with_a_backup_has_the_story():
 )
 def test_all_that_is_said_of_a_restore_is_true(name, text):
     assert findings_in(written_story(name, text)) == []
+
+
+def after_failover(*lines):
+    design = sample_project("stretch-or-replicate").design("three-plus-two")
+    return design, played(design, "fail site:site-p", "failover", *lines)
+
+
+@pytest.mark.slow
+def test_ransomware_does_not_reach_the_disks_at_a_site_that_is_down():
+    design, timeline = after_failover(ATTACK)
+
+    encrypted = {vm.id for vm in timeline.end.vms if vm.data == "encrypted"}
+
+    assert encrypted == {vm.id for vm in timeline.end.vms if design.node(vm.node).site == "site-s"}
+    assert len(encrypted) == 80
+
+
+@pytest.mark.slow
+def test_no_restore_is_promised_when_every_backup_is_down():
+    design, timeline = after_failover("fail site:site-s")
+    simulation = Simulation(design)
+    simulation.play(do("fail site:site-p"), do("failover"))
+
+    (trial,) = try_failure(simulation, Loss(LossKind.SITE, "site-s"), FailureKind.SITE)
+
+    assert restore_obstacle(design, timeline.end) is narration.BACKUPS_DOWN
+    assert (trial.has_no_backup_left, trial.restored_count) == (True, 0)

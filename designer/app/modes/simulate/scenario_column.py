@@ -8,7 +8,7 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import STRETCH, column, grows, row, scroll_area
+from designer.app.layouts import STRETCH, column, grows, scroll_area
 from designer.app.modes.simulate.playback import Playback
 from designer.app.modes.simulate.scenarios.edits import editable
 from designer.app.modes.simulate.scenarios.line_list import LineList
@@ -66,8 +66,7 @@ class ScenarioColumn(QWidget):
         self.notes.setAlignment(Qt.AlignmentFlag.AlignTop)
         self._notes_area = scroll_area(Scrolled(column(self.notes)), framed=False, name=context.text(msg("Notes")))
         self.saving = SavedScenarios(controller, context)
-        self._buttons = row(grows(self.suggested, 2), grows(self.then), spacing=6)
-        middle = (grows(self.lines, _LIST_SHARE), self._buttons, self.loss, self.hint, self._notes_area)
+        middle = (grows(self.lines, _LIST_SHARE), self.suggested, self.loss, self.then, self.hint, self._notes_area)
         self.setLayout(column(self.chooser, *middle, STRETCH, self.saving, margins=PADDING, spacing=8))
         self.lines.chosen.connect(self.go_to_line)
         self.lines.menu_asked.connect(self._offer_menu)
@@ -160,11 +159,6 @@ class ScenarioColumn(QWidget):
         room = _WIDTH - 2 * PADDING - _BUTTON_MARGINS
         self.suggested.setText(metrics.elidedText(label, Qt.TextElideMode.ElideRight, room).replace("&", "&&"))
         self.suggested.setToolTip(label)
-        fits_beside = metrics.horizontalAdvance(label) + self.then.sizeHint().width() + PADDING < room
-        directions = self._buttons.Direction
-        self._buttons.setDirection(directions.LeftToRight if fits_beside else directions.TopToBottom)
-        self._buttons.setStretch(0, 2 if fits_beside else 0)
-        self._buttons.setStretch(1, 1 if fits_beside else 0)
 
     def _show_suggested(self, *, is_shown: bool) -> None:
         if not is_shown and self.suggested.hasFocus():

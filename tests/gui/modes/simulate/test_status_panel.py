@@ -43,7 +43,7 @@ def test_status_follows_the_playhead_and_a_card_adds_its_failure_after_the_line(
     status = page.view.status
 
     page.column.go_to_line(1)
-    drained, off = "reduced: node, site, storage", "reduced: node, site, link, storage, witness"
+    drained, off = "reduced: node, site, link, storage", "reduced: node, site, link, storage, witness"
     qtbot.waitUntil(lambda: protection(page) == [drained, off, drained, "full"])
 
     values = ["10 of 10 running", "2 of 3 votes", "0 of 4 volumes", "none"]

@@ -46,7 +46,7 @@ def encrypts(claim: Claim) -> None:
 @checks(IN_CAPTIONS, "The second copy of {who} is encrypted too")
 def mirror_is_encrypted(claim: Claim) -> None:
     design, state = claim.ledger.design, _state_after(claim, "mirror-encrypted")
-    used = {lun_id for vm in design.vms for lun_id in vm.luns}
+    used = {lun_id for vm_id in _with_data("encrypted", state) for lun_id in design.vm(vm_id).luns}
     across_racks = {pool.id for pool in design.pools if pool.site is None}
     mirrored = {lun.id for lun in design.luns if lun.r2 or lun.r1.array in across_racks}
     claim.expect_names("who", "luns", (used & mirrored) - readings.unreplicated(state).keys())

@@ -180,7 +180,12 @@ def replicas_wait(claim: Claim) -> None:
     expect(with_replica.difference(claim.state.replica.unreversed), "no VM that is down has a replica")
 
 
-@checks(_IN_ENDING, "{n} VM stays off as planned, to be restored from backup.")
+@checks(_IN_ENDING, "A restore from backup is not possible now, because {reason}.")
+def cannot_be_restored(claim: Claim) -> None:
+    claim.check_reason(claim["reason"], "all", claim.last)
+
+
+@checks(_IN_ENDING, "{n} VM stays off as planned, to be restored from backup.", "{n} VM stays off as planned.")
 def off_as_planned(claim: Claim) -> None:
     off = {outage.subject for outage in lasting_outages(claim.ledger)} & claim.ledger.backup_vms
     is_reported_down = "down" in claim.passage.title.text

@@ -11,6 +11,7 @@ from designer.assets.translations import translator
 from designer.base.texts import msg
 from designer.base.units import duration_text
 from designer.cli.main import main
+from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import texts_of
 from designer.engine.narration.lines import lines_of
@@ -65,10 +66,12 @@ def patch_night_with(action, node_id, **place):
 @pytest.mark.parametrize(
     ("design_id", "lines", "reduced"),
     [
-        ("one-plus-one", ["drain s1"], {"node", "site", "array"}),
-        ("two-plus-one", ["drain p2", "shutdown p2"], set()),
+        # No other node of its site can carry a node's I/O if that loses its link to the array.
+        ("one-plus-one", ["drain s1"], {"node", "site", "link", "array"}),
+        ("two-plus-one", ["drain p2", "shutdown p2"], {"link"}),
+        ("two-plus-one", ["drain p2"], set()),
         # Three nodes have the three votes, so the witness has none, and the site with one node has no majority.
-        ("two-plus-two", ["drain p1", "shutdown p1"], {"site"}),
+        ("two-plus-two", ["drain p1", "shutdown p1"], {"site", "link"}),
         ("two-plus-one", ["fail witness"], {"node", "site"}),  # only P1 and S1 vote
     ],
 )
@@ -105,6 +108,15 @@ def test_a_failure_is_not_charged_with_the_changes_that_the_recovery_loses_anywa
     assert node == ("Manual restart", "P1")  # Praha loses its vote, so quorum must be forced
     assert site == ("Manual failover", "Kolín: changes are lost")
     assert "lost" not in link[1]
+
+
+def test_the_card_of_the_links_shows_a_hosts_link_to_its_array_as_design_does():
+    design = sample_project("article").design("two-plus-one")
+    designed = Lookout(design).designed
+
+    _, _, card, _ = outlook_cards(design, designed, designed)
+
+    assert card.event == if_this_fails(design)[2].event == "link:san-p1"
 
 
 def test_a_copy_that_is_updated_before_it_takes_over_loses_nothing():
@@ -166,10 +178,13 @@ def test_a_vm_that_was_shut_down_by_hand_is_not_counted():
 
 
 def test_a_failure_that_keeps_the_administrator_from_helping_is_told_apart_from_one_that_changes_nothing():
-    node, _, link, _ = cards_after(sample_project("article").design("two-plus-one"), "fail site:site-p")
+    design = sample_project("article").design("two-plus-one")
+
+    node, _, link, _ = cards_after(design, "fail site:site-p")
 
     assert node == ("6 VMs stay off", "S1")
-    assert link == ("No further impact", "")
+    assert link == ("6 VMs stay off", "SAN link S1 – CLARiiON S")
+    assert cards_after(design, "fail site:site-p", "fail node:s1")[2] == ("No further impact", "")
 
 
 def test_a_restore_is_named_where_the_last_copy_goes():

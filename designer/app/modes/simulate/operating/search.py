@@ -156,6 +156,8 @@ class ActionSearch:
         verb = verb_of(choice) if choice.what is None else FAIL
         if recovery_step(choice.action) is LossKind.FAILOVER:
             verb = msg_in("search words", "unplanned failover")
+        if choice.action.kind is ActionKind.PLANNED_FAILOVER:
+            words += " " + self._context.text(msg_in("search words", "fail back failback"))
         return choice, _folded(f"{self._context.text(choice.title)} {self._context.text(verb)} {words}")
 
     def _typed_waits(self, query: str) -> Iterator[Choice]:
