@@ -43,7 +43,7 @@ class MemoryMap(Struct, frozen=True):
 
     @property
     def is_empty(self) -> bool:
-        return all(page is PageState.FREE for page in self.pages)
+        return self.note is None and all(page is PageState.FREE for page in self.pages)
 
 
 def round_volumes(timeline: Timeline, migration: Migration) -> dict[int, int]:

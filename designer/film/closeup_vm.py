@@ -123,7 +123,7 @@ class VmCard:
         if procedure.stage.act is Act.CONNECT:
             return round(eased(done), 2)
         if procedure.stage.act is Act.TIDY:
-            return round(1 - done * done, 2)
+            return round(1 - 0.85 * done * done, 2)
         return 1.0
 
     def _has_copied_settings(self, state: ClusterState) -> bool:

@@ -82,6 +82,7 @@
     }
     const act = film.acts.findLastIndex(([, start]) => start < time);
     segments.forEach((segment, number) => segment.setAttribute("aria-current", number === act));
+    picture.setAttribute("aria-busy", stopAt !== null);
     scrubber.value = time;
     clock.textContent = `${minutes(time)} / ${minutes(length)}`;
     play.textContent = stopAt === null || isStepping ? play.dataset.play : play.dataset.pause;

@@ -21,7 +21,7 @@ pytestmark = [
 
 NAME = "</script><img src=x>"
 TIME = "Number(scrubber.value)"
-PAUSED = "play.textContent === play.dataset.play"
+PAUSED = 'picture.getAttribute("aria-busy") === "false"'
 
 
 @pytest.fixture(scope="module")
@@ -95,6 +95,15 @@ def test_it_steps_by_beat(browser: Browser, page: Path, film: Film) -> None:
     assert_at_end_of(browser, film, len(film.beats) - 2)
     browser.press(HOME)
     assert browser.value(TIME) == 0
+
+
+def test_a_second_click_finishes_a_step_at_once(browser: Browser, page: Path, film: Film) -> None:
+    load(browser, page)
+
+    was_moving = browser.value(f"(next.click(), !({PAUSED}) && (next.click(), true))")
+
+    assert was_moving
+    assert_at_end_of(browser, film, 1)
 
 
 def test_it_scrubs(browser: Browser, page: Path, film: Film) -> None:

@@ -98,6 +98,7 @@ from designer.editing.commands.view_annotations import ANNOTATION_KINDS, AddToVi
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyBeside, CopyElements, PasteProperties
 from designer.editing.layout.bounds import Box, has_place
+from designer.editing.requirements.add_backup import AddBackup
 from designer.editing.requirements.commands import (
     AddOnOtherVersion,
     ConfirmAssumptions,
@@ -445,6 +446,7 @@ PROJECT_COMMANDS = (
     "AddDesign",
     "AddEmptyDesign",
     "SetThirdSite",
+    "AddBackup",
     "AddDerivedDesign",
     "AddVariant",
     "UseEverywhere",
@@ -626,6 +628,7 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
     movements = st.none() | st.just(Movement(kind=MovementKind.DRAIN, node="p1"))
     return {
         "AddDesign": st.builds(AddDesign, blueprints, _labels | st.just("")),
+        "AddBackup": st.builds(AddBackup, designs, st.sampled_from([None, "site-p", "site-s"])),
         "SetThirdSite": st.builds(SetThirdSite, st.booleans()),
         "AddEmptyDesign": st.builds(AddEmptyDesign, _labels | st.just("")),
         "AddDerivedDesign": st.builds(AddDerivedDesign, blueprints.map(build), _labels),

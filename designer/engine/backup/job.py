@@ -80,7 +80,7 @@ def restore_obstacle(design: Design, state: ClusterState) -> Message | None:
     if backup_plan(design) is None:
         return None
     job = plan_restore(Plan(design), state, EVERY_VM)
-    lasting = (narration.NO_SAFE_BACKUP, narration.BACKUPS_DOWN, narration.NO_ROOM)
+    lasting = (narration.NO_SAFE_BACKUP, narration.BACKUPS_DOWN, narration.NO_ROOM, narration.NO_ROOM_FOR_ALL)
     return job if isinstance(job, Message) and job in lasting else None
 
 
@@ -97,7 +97,8 @@ def _job_of(chosen: SiteRestore, preparation_s: float, without_disks: set[str]) 
     restore = chosen.restore
     tiers = tuple(tier for tier in restore.tiers if not tier.needs_hardware)
     if not tiers:
-        return narration.NO_ROOM
+        is_single_vm = sum(len(tier.vms) for tier in restore.tiers) == 1
+        return narration.NO_ROOM if is_single_vm else narration.NO_ROOM_FOR_ALL
     if restore.source is None or tiers[-1].transfer_s == inf:
         return narration.NO_LINK
     without_room = tuple(vm_id for tier in restore.tiers if tier.needs_hardware for vm_id in tier.vms)

@@ -52,6 +52,9 @@ class BackupRules(ActionRules):
         if vm_id in plan.vms:
             data = state.vms[plan.vm_index[vm_id]].data
             return _WHY_OFF.get(data) or (narration.NOT_A_ROLE if vm_id in new_vms else None)
+        if action.kind is ActionKind.FAILBACK:
+            away = {vm.id for vm in state.vms if vm.node != plan.vms[vm.id].node}
+            return narration.ONLY_NEW_VMS_AWAY if away and away.issubset(new_vms) else None
         if action.kind in _EMPTY_NODES:
             hosts = {vm.node for vm in state.vms if vm.id in new_vms and vm.condition in ON_A_NODE}
             if any(action.target in {node_id, plan.nodes[node_id].site} for node_id in hosts):

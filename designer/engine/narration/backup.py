@@ -20,12 +20,16 @@ RESTORE_RUNS = msg("another restore is under way")
 NOTHING_TO_RESTORE = msg("no VM is encrypted or has lost its disks")
 NO_SERVER = msg("no running server reaches the storage to restore onto")
 NO_ROOM = msg("the servers and storage that are left have no room, so new hardware is needed")
+NO_ROOM_FOR_ALL = msg(
+    "the servers and storage that are left have no room for all of these VMs, though single ones may fit"
+)
 NO_LINK = msg("no link leads from the backup to the servers")
 BUSY = msg("another operation on it is in progress")
 ENCRYPTED = msg("its disks are encrypted, and only a restore from backup helps")
 BEING_RESTORED = msg("it is being restored from backup")
 REPLICAS_UNSAFE = msg("replication passes the encryption on, so only a restore from backup helps")
 NOT_A_ROLE = msg("it was restored as a new VM, which is not a cluster role yet")
+ONLY_NEW_VMS_AWAY = msg("only restored VMs are away, and moving those back is not simulated")
 HOSTS_NEW_VMS = msg("restored VMs run there that are not cluster roles yet")
 
 NEW_ATTACK = msg("The ransomware has struck again.")
@@ -83,7 +87,7 @@ def explain_backups_after_attack(plan: BackupPlan | None) -> Narration:
 def explain_preparation(time_us: int) -> Narration:
     return Narration(
         msg("Administrators need {time} to prepare the restore", time=duration_text(time_us)),
-        msg("This is what is left of the design's decision time, and of any clean-up after an attack."),
+        msg("The design allows this time for the decision and the preparations."),
         _NOTHING,
         _SOURCE,
         StepKind.RESTORE_PREPARED,

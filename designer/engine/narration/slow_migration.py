@@ -17,8 +17,8 @@ def unconverged_clause(design: Design, vm_ids: Collection[str]) -> Message:
 
 def unconverged_text(design: Design, vm_ids: Collection[str]) -> Message:
     return msg_n(
-        "The memory copy of {what} does not converge, so its downtime cannot be estimated.",
-        "The memory copies of {what} do not converge, so their downtime cannot be estimated.",
+        "The memory copy of {what} did not converge, so its downtime cannot be estimated.",
+        "The memory copies of {what} did not converge, so their downtime cannot be estimated.",
         len(vm_ids),
         what=vms_text(design, vm_ids),
     )

@@ -52,7 +52,8 @@ def after_repair_texts(design: Design, timeline: Timeline, status: RunStatus) ->
         )
 
     returned = _returned_nodes(timeline) if status.away else set()
-    away = [vm_id for vm_id in status.away if design.vm(vm_id).node in returned]
+    new_vms = () if end.backup is None else end.backup.new_vms  # the status says that these do not return
+    away = [vm_id for vm_id in status.away if design.vm(vm_id).node in returned and vm_id not in new_vms]
     at_standby = () if end.replica is None else end.replica.at_standby
     if vm_ids := [vm_id for vm_id in away if vm_id in at_standby]:
         yield msg_n(

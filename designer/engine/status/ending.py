@@ -315,7 +315,7 @@ def _planned_off_texts(design: Design, timeline: Timeline) -> Iterator[Message]:
         yield planned_off_text(count)
     else:
         yield msg_n("{n} VM stays off as planned.", "{n} VMs stay off as planned.", count)
-        yield msg("A restore from backup is not possible now, because {reason}.", reason=obstacle)
+        yield msg("A complete restore from backup is not possible now, because {reason}.", reason=obstacle)
 
 
 def _test_text(timeline: Timeline) -> Message | None:

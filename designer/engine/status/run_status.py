@@ -196,8 +196,9 @@ class _StateFacts:
             yield msg("The data of {who} is being restored.", who=vms_text(design, restoring))
         if new_vms := self._state.backup.new_vms if self._state.backup else None:
             yield msg_n(
-                "{who} was restored onto other storage, and is not a cluster role yet.",
-                "{who} were restored onto other storage, and are not cluster roles yet.",
+                "{who} was restored onto other storage. Adding it to the cluster and moving it back is not simulated.",
+                "{who} were restored onto other storage. Adding them to the cluster "
+                "and moving them back is not simulated.",
                 len(new_vms),
                 who=vms_text(design, sorted(new_vms)),
             )

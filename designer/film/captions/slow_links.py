@@ -116,7 +116,9 @@ def _of_vms(template: Message, episodes: Episodes, remarks: _Remarks) -> Message
 
 
 def _unconverged(episodes: Episodes, remarks: _Remarks) -> Caption:
-    title = msg_n("The network is too slow to move {who}", "The network is too slow to move {who}", 0)
+    title = msg_n(
+        "The network is too slow to move {who} unnoticed", "The network is too slow to move {who} unnoticed", 0
+    )
     reason = msg("The memory copy does not converge, so the pause cannot be estimated.")
     return Caption(_of_vms(title, episodes, remarks), reason)
 

@@ -75,7 +75,7 @@ def test_a_sound_vm_is_taken_back_to_its_backup_while_the_others_run():
         (lambda: two_tiers(immutable_days=0), (ATTACK, RESTORE), narration.NO_SAFE_BACKUP),
         (locked, (RESTORE,), narration.NOTHING_TO_RESTORE),
         (locked, (ATTACK, "fail nodes:site-p", RESTORE), narration.NO_SERVER),
-        (locked, ("fail site:site-p", RESTORE), narration.NO_ROOM),
+        (locked, ("fail site:site-p", RESTORE), narration.NO_ROOM_FOR_ALL),
         (lambda: locked(copy_place=CopyPlace.NONE), ("fail site:site-p", RESTORE), narration.BACKUPS_DOWN),
         (locked, (ATTACK, "restore vm-01", "restore vm-02@60"), narration.RESTORE_RUNS),
         (locked, (ATTACK, "start vm-01"), narration.ENCRYPTED),
@@ -213,3 +213,15 @@ def test_no_restore_is_promised_when_every_backup_is_down():
 
     assert restore_obstacle(design, timeline.end) is narration.BACKUPS_DOWN
     assert (trial.has_no_backup_left, trial.restored_count) == (True, 0)
+
+
+@pytest.mark.slow
+def test_one_vm_is_restored_where_its_tier_does_not_fit_and_a_failback_then_says_why_it_stays():
+    design, timeline = after_failover()
+    vm_id = min(timeline.planned_off)
+    way_back = ("repair site:site-p", "reverse", "planned-failover")
+    simulation = Simulation(design)
+    simulation.play(*map(do, ("fail site:site-p", "failover", f"restore {vm_id}", *way_back)))
+
+    assert restore_obstacle(design, timeline.end) is narration.NO_ROOM_FOR_ALL
+    assert simulation.refusal(do("failback")) is narration.ONLY_NEW_VMS_AWAY

@@ -130,7 +130,7 @@ def test_no_output_has_a_figure_for_the_pause_of_a_copy_that_does_not_converge(a
 
     said = all_that_is_said(film)
 
-    assert "does not converge" in said
+    assert "not converge" in said
     assert f" {plain(duration_text(pause.length_us))}" not in said
     assert findings_in(story) == []
 

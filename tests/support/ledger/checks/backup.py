@@ -145,7 +145,9 @@ def is_being_restored(claim: Claim) -> None:
     claim.expect_names("who", "vms", _with_data("restoring", claim.state))
 
 
-@checks(AT_THE_END, "{who} was restored onto other storage, and is not a cluster role yet.")
+@checks(
+    AT_THE_END, "{who} was restored onto other storage. Adding it to the cluster and moving it back is not simulated."
+)
 def is_no_role(claim: Claim) -> None:
     claim.expect_names("who", "vms", _new_vms(claim.state))
 
@@ -169,6 +171,11 @@ _REASONS: dict[str, Callable[[Claim, ClusterState], object]] = {
     "no running server reaches the storage to restore onto": lambda _, state: readings.broken_parts(state),
     "the servers and storage that are left have no room, so new hardware is needed": lambda _, state: _has_failed(
         state, "site:", "array:"
+    ),
+    "the servers and storage that are left have no room for all of these VMs, "
+    "though single ones may fit": lambda _, state: _has_failed(state, "site:", "array:"),
+    "only restored VMs are away, and moving those back is not simulated": lambda claim, state: (
+        set() < {vm.id for vm in state.vms if vm.node != claim.ledger.homes[vm.id]} <= _new_vms(state)
     ),
     "its disks are encrypted, and only a restore from backup helps": lambda claim, state: _is_about(
         claim, _with_data("encrypted", state)

@@ -20,7 +20,7 @@ _WAITS_FOR = {
     "No node that could take over reaches a usable copy of the disks.": "storage",
     "No possible owner is a cluster member.": "owners",
     "An administrator must decide whether to use the other copy of the disks.": "person",
-    "The copy of the disks is not complete.": "copy",
+    "The newest changes must first be copied to the disks at their site.": "copy",
     "The failover threshold has been reached, so a manual start is needed.": "threshold",
     "No node that could take over runs the Cluster Enabler service.": "enabler",
     "A failed resource has used up its restarts.": "restarts",
@@ -180,7 +180,7 @@ def replicas_wait(claim: Claim) -> None:
     expect(with_replica.difference(claim.state.replica.unreversed), "no VM that is down has a replica")
 
 
-@checks(_IN_ENDING, "A restore from backup is not possible now, because {reason}.")
+@checks(_IN_ENDING, "A complete restore from backup is not possible now, because {reason}.")
 def cannot_be_restored(claim: Claim) -> None:
     claim.check_reason(claim["reason"], "all", claim.last)
 

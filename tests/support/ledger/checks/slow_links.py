@@ -206,7 +206,7 @@ def _is_unconverged(ledger: Ledger, span: Span) -> bool:
 
 @checks(IN_RESULTS, "the memory copy of {what} does not converge")
 @checks(
-    (Place.RESULT, Place.ENDING), "The memory copy of {what} does not converge, so its downtime cannot be estimated."
+    (Place.RESULT, Place.ENDING), "The memory copy of {what} did not converge, so its downtime cannot be estimated."
 )
 def does_not_converge(claim: Claim) -> None:
     ledger = claim.ledger
@@ -224,7 +224,7 @@ def other_outage(claim: Claim) -> None:
     )
 
 
-@checks(IN_CAPTIONS, "The network is too slow to move {who}")
+@checks(IN_CAPTIONS, "The network is too slow to move {who} unnoticed")
 def too_slow(claim: Claim) -> None:
     truth = {span.subject for span in claim.ledger.spans(_long_final_copies) if span.first <= claim.last}
     expect(claim.listed("who", "vms").is_between((), truth), f"they are {sorted(truth)}")

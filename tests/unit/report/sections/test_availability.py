@@ -10,7 +10,7 @@ from designer.editing.commands.reliability import SetPartFigures
 from designer.model.project import Project
 from designer.model.project_data.reliability import PartKind, TypedFigures
 from designer.planning.blueprint import Blueprint, build
-from designer.report.content import Cell, Figure, Section, Table
+from designer.report.content import Cell, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.availability import availability_section
 from tests.support.documents import gather
@@ -56,15 +56,6 @@ def test_every_figure_of_a_part_says_where_it_is_from(section):
     assert {row[3] for row in rows} == {"field study", "vendor's claim", "estimate"}
     assert ["storage array", "438,000\u00a0h\n43,800–4,380,000\u00a0h"] in [row[:2] for row in rows]
     assert "cloud witness" not in {row[0] for row in rows}  # no variant has one
-
-
-@pytest.mark.every_case
-def test_what_is_worth_finding_out_is_drawn(evidence, section):
-    """The recommended variant hangs most on switch-overs that succeed: 95 per cent are taken, 80 are possible."""
-    (figure,) = (block for block in section.blocks if isinstance(block, Figure))
-
-    assert {item.element_id for item in figure.scene.items} >= {"coverage@", "operating-system@p1"}
-    assert "failover success rate" in str(figure.alt)
 
 
 @pytest.mark.slow

@@ -22,6 +22,7 @@ from designer.model.node import Node
 from designer.model.scenario import LONGEST_MS, Action, ActionKind
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.action_targets import RESTORE_ALL
 from designer.resilience.cluster.fault_syntax import LossKind
 
 _MOST_SEARCHED = 12
@@ -82,8 +83,9 @@ class ActionSearch:
             for element_id in self._best_named(names, words):
                 yield from self._entries_of(element_id)
         yield from self._combined
-        if words:  # a design without a test failover has no menu entry for it, but says why when asked
+        if words:  # a design without a test failover or a backup has no menu entry for it, but says why when asked
             yield self._entry(self._choices.plain(Action(kind=ActionKind.TEST_FAILOVER)))
+            yield self._entry(self._choices.plain(RESTORE_ALL))
 
     def _titled_exactly(self, words: Sequence[str]) -> list[_Entry]:
         """Return the choices whose title has the whole words that follow the verb, the shortest title first.

@@ -17,6 +17,7 @@ from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
+from designer.engine.narration.slow_migration import UNKNOWN_TIME
 from designer.film.beat import Beat, BeatKind, Cue
 from designer.film.clocks import ClockReading, clock_readings
 from designer.film.film import Film
@@ -50,7 +51,8 @@ class NamedClock(QWidget):
     def set_fonts(self, figure: QFont, name: QFont) -> None:
         self.figure.setFont(figure)
         self.name.setFont(name)
-        self.setFixedWidth(self.figure.fontMetrics().horizontalAdvance("000 min"))
+        widest = ("000 min", self._context.text(UNKNOWN_TIME))
+        self.setFixedWidth(max(map(self.figure.fontMetrics().horizontalAdvance, widest)))
 
     def show_reading(self, reading: ClockReading) -> None:
         self.name.setText(self._context.text(reading.name))
