@@ -65,6 +65,9 @@ class OneCluster:
         context.action = occasion.action
         return self._take(carry_out(context, lambda context: operation(context, vm_ids)))
 
+    def replicate_anew(self, _vm_ids: Sequence[str], /) -> Iterable[Step]:
+        return ()
+
     def _take(self, effect: EventResult) -> Iterable[Step]:
         self.state = effect.state
         for call in effect.calls:

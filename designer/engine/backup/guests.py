@@ -12,9 +12,11 @@ from designer.engine.kernel.queries import storage_case
 from designer.engine.kernel.state import BACKUP, MOVEMENTS, Phase, VmCondition, VmData
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
+from designer.engine.kernel.write_accounting import after_restore
 from designer.engine.narration.backup import ENCRYPTED
 from designer.engine.narration.movement import explain_failed_move
 from designer.engine.operations.guest_power import boot_vm, why_not_booted
+from designer.infrastructure.backup.plan import backup_plan
 from designer.resilience.cluster.failover_kind import FailoverKind
 
 _OF_AN_ATTACK = frozenset(
@@ -48,6 +50,19 @@ def hold_off(context: EventContext, vm_ids: Sequence[str], *, data: VmData) -> N
         context.record(words, phase=move.phase or Phase.PRE_CHECK, subject=vm_id, before="moving", after="failed")
     context.call(MoveNext())
     context.reevaluate(parts=False)
+
+
+def release_restored_vms(context: EventContext, vm_ids: Sequence[str]) -> None:
+    """Start VMs whose data has arrived. A mirror that was interrupted meanwhile has yet to copy that data."""
+    plan = context.plan
+    backup = backup_plan(plan.design)
+    assert backup is not None
+    for vm in map(plan.vms.__getitem__, vm_ids):
+        for lun_id in vm.luns:
+            pair = context.state.pairs[plan.pair_index[lun_id]]
+            share_gib = backup.vms_gib[vm.id] / len(vm.luns)
+            context.put_writes(after_restore(context.count_writes(lun_id), pair, share_gib))
+    release_vms(context, vm_ids)
 
 
 def release_vms(context: EventContext, vm_ids: Sequence[str]) -> None:

@@ -16,6 +16,7 @@ from designer.engine.narration import backup as narration
 from designer.infrastructure.backup.encryption import fastest_restore, protected_sources, restores_in_place
 from designer.infrastructure.backup.plan import BackupPlan, Repository, backup_plan
 from designer.infrastructure.backup.restore import Restore, TierRestore, single_vm_restore
+from designer.infrastructure.two_clusters.links import are_sites_cut_off
 from designer.model.design import Design
 from designer.model.scenario import EVERY_VM
 from designer.model.tiers import is_from_backup
@@ -65,8 +66,12 @@ def plan_restore(plan: Plan, state: ClusterState, target: str) -> RestoreJob | M
         is_attacked = state.backup is not None and state.backup.has_encrypted_backups
         is_none_safe = is_attacked and not backup.policy.survives_ransomware
         return narration.NO_SAFE_BACKUP if is_none_safe else narration.BACKUPS_DOWN
-    if not all(reaches_storage(plan, state, vm) for vm in vms if vm.id not in without_disks):
+    in_place = [vm for vm in vms if vm.id not in without_disks]
+    if not all(reaches_storage(plan, state, vm) for vm in in_place):
         return narration.NO_SERVER
+    sources = [source for source in sources if reaches_vms(plan, state, source, in_place)]
+    if not sources:
+        return narration.NO_LINK
 
     preparation_s = design.cluster.timings.manual_decision_ms / 1000
     if any(vm.data is VmData.ENCRYPTED for vm in vms):
@@ -148,6 +153,15 @@ def _why_sound_vm_stays(plan: Plan, state: ClusterState, vm: VmState) -> Message
     return None
 
 
+def reaches_vms(plan: Plan, state: ClusterState, source: Repository, vms: Collection[VmState]) -> bool:
+    """Whether the backup's data gets to these VMs. Those at the other site need a working link."""
+    design = plan.design
+    is_at_data_site = any(site.id == source.site for site in design.data_sites)
+    if not is_at_data_site or not are_sites_cut_off(design, plan.down(state)):
+        return True
+    return all(design.site_by_node[vm.node] == source.site for vm in vms)
+
+
 def reaches_storage(plan: Plan, state: ClusterState, vm: VmState) -> bool:
     """Whether a running node can write to the place where the VM has its disks."""
     design, down = plan.design, plan.down(state)
@@ -178,7 +192,8 @@ def _timed(
         need = RestoreNeed(down, vm_ids, without_disks, _hosts_of_others(design, state, vm_ids))
         return best_restore(design, backup, need, sources)
     if vms[0].data is VmData.ENCRYPTED:
-        return SiteRestore(None, fastest_restore(restores_in_place(design, backup, sources, vm_ids)))
+        hosts = {vm.id: vm.node for vm in vms}
+        return SiteRestore(None, fastest_restore(restores_in_place(design, backup, sources, hosts)))
     tier = single_vm_restore(design, backup, design.vm(vms[0].id), sources[0])
     return SiteRestore(None, Restore(sources[0], (tier,)))
 

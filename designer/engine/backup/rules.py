@@ -52,6 +52,9 @@ class BackupRules(ActionRules):
         if vm_id in plan.vms:
             data = state.vms[plan.vm_index[vm_id]].data
             return _WHY_OFF.get(data) or (narration.NOT_A_ROLE if vm_id in new_vms else None)
+        if action.kind is ActionKind.TEST_FAILOVER and plan.design.replica is not None:
+            are_replicas_unsafe = state.backup.has_encrypted_replicas or _is_any_encrypted(state)
+            return narration.REPLICAS_UNSAFE if are_replicas_unsafe else None
         if action.kind is ActionKind.FAILBACK:
             away = {vm.id for vm in state.vms if vm.node != plan.vms[vm.id].node}
             return narration.ONLY_NEW_VMS_AWAY if away and away.issubset(new_vms) else None
@@ -67,5 +70,8 @@ class BackupRules(ActionRules):
         is_failover = action.kind is ActionKind.FAILOVER or action.target == LossKind.FAILOVER
         if reason is None or not (is_failover or action.kind is ActionKind.PLANNED_FAILOVER):
             return reason
-        is_any_encrypted = any(vm.data is VmData.ENCRYPTED for vm in state.vms)
-        return narration.REPLICAS_UNSAFE if is_any_encrypted else reason
+        return narration.REPLICAS_UNSAFE if _is_any_encrypted(state) else reason
+
+
+def _is_any_encrypted(state: ClusterState) -> bool:
+    return any(vm.data is VmData.ENCRYPTED for vm in state.vms)

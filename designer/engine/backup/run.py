@@ -21,7 +21,14 @@ from msgspec.structs import replace
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS, US_PER_S, microseconds
 from designer.engine.backup import guests
-from designer.engine.backup.job import RestoreJob, exposed_vms, plan_restore, reaches_storage, vms_without_disks
+from designer.engine.backup.job import (
+    RestoreJob,
+    exposed_vms,
+    plan_restore,
+    reaches_storage,
+    reaches_vms,
+    vms_without_disks,
+)
 from designer.engine.backup.new_vms import NewVms, as_clusters_see, emptiest_host, free_memory_mib, usable_nodes
 from designer.engine.backup.rules import BackupRules
 from designer.engine.kernel.copying import with_own_collections
@@ -299,7 +306,8 @@ class WithBackup:
         words = narration.explain_data_restored(self.plan.design, tier.vms, is_elsewhere=bool(elsewhere))
         yield from self._record(words)
         if in_place := [vm_id for vm_id in tier.vms if vm_id not in job.without_disks]:
-            yield from self._apply(guests.release_vms, in_place)
+            yield from self._apply(guests.release_restored_vms, in_place)
+            yield from self._as_shown(self._clusters.replicate_anew(in_place))
         if elsewhere:
             yield from self._create_vms(elsewhere, job.site)
 
@@ -336,6 +344,8 @@ class WithBackup:
                 yield from self._break_off(narration.SOURCE_LOST)
             elif not has_site or not all(reaches_storage(self.plan, state, vm) for vm in in_place):
                 yield from self._break_off(narration.DESTINATION_LOST)
+            elif not reaches_vms(self.plan, state, job.source, in_place):
+                yield from self._break_off(narration.LINK_LOST)
 
         stopping = [vm for vm in self._new_vms.states.values() if vm.condition in ON_A_NODE and vm.node not in usable]
         for vm in stopping:

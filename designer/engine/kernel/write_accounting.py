@@ -130,6 +130,15 @@ def after_change(
     return account
 
 
+def after_restore(account: PairWrites, pair: PairCondition, restored_gib: float) -> PairWrites:
+    """Return a pair's counters after a restore onto it. Unless it was mirroring, its copies differ by that data."""
+    if pair.target is None or pair.state in _MIRRORED:
+        return account
+    restored = round(restored_gib * MIB_PER_GIB * KIB_PER_MIB * US_PER_S)
+    # ``changed_kib`` counts the distance from ``common`` once for each copy.
+    return replace(account, common=account.common - restored // 2)
+
+
 def changed_kib(account: PairWrites, lun: LunPair) -> int:
     """KiB in which the two copies differ, at most the whole LUN: what a resynchronization has to copy."""
     apart = account.at_first - account.common + account.at_second - account.common

@@ -34,6 +34,7 @@ HOSTS_NEW_VMS = msg("restored VMs run there that are not cluster roles yet")
 
 NEW_ATTACK = msg("The ransomware has struck again.")
 SOURCE_LOST = msg("The site with the backup is down.")
+LINK_LOST = msg("No link leads from the backup to the servers.")
 DESTINATION_LOST = msg("No running server reaches the storage to restore onto.")
 
 

@@ -209,6 +209,19 @@ class Protection:
                 run.narrate(narration.explain_reverse_request(len(vm_ids), site), Phase.REPLICATION)
         self.follow()
 
+    def replicate_anew(self, vm_ids: Collection[str]) -> None:
+        """Begin an initial replication for VMs whose disks were restored, and so no longer match their replicas."""
+        run = self._run
+        with_replica = {vm.id for vm in run.clusters.copied}.difference(run.replication.unreversed)
+        restored = with_replica.intersection(vm_ids)
+        if not restored:
+            return
+        self._logging = {vm_id: since_us for vm_id, since_us in self._logging.items() if vm_id not in restored}
+        self._broken -= restored
+        self._initial_copy.add(restored)
+        self._publish()
+        self.follow()
+
     def _protect(self, vm_ids: Collection[str]) -> None:
         """Follow the VMs whose initial replication has ended."""
         self._lags |= dict.fromkeys(vm_ids, Lag(self._run.now_us, 0, microseconds(self._sending.peak_lag_s)))

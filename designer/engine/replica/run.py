@@ -128,6 +128,10 @@ class TwoClusters:
             self._followed = ()
         return self._new_steps()
 
+    def replicate_anew(self, vm_ids: Sequence[str], /) -> Iterable[Step]:
+        self._protection.replicate_anew(vm_ids)
+        return self._new_steps()
+
     def _new_steps(self) -> Iterator[Step]:
         while self._yielded_count < len(self._run.steps):
             step = self._run.steps[self._yielded_count]

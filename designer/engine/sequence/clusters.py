@@ -75,3 +75,6 @@ class BareClusters(RunningClusters, Protocol):
 
     def apply(self, occasion: Occasion, operation: VmOperation, vm_ids: Sequence[str]) -> Iterable[Step]:
         """Carry out the operation in each cluster that has some of the VMs, or else in the first."""
+
+    def replicate_anew(self, vm_ids: Sequence[str], /) -> Iterable[Step]:
+        """Send the whole disks of restored VMs to their replicas, if they have any."""

@@ -4,7 +4,7 @@ The time is a lower bound. It takes the hardware to be intact, and the first res
 protected backup is tried and the fastest counts, so protecting another one never lengthens the restore.
 """
 
-from collections.abc import Container, Iterable
+from collections.abc import Iterable, Mapping
 from math import ceil, inf
 
 from msgspec import Struct
@@ -47,7 +47,7 @@ def encryption_of(design: Design) -> Encryption | None:
         return Encryption()
 
     sources = protected_sources(plan, [*plan.repositories, *filter(None, [plan.offline_media])])
-    restores = restores_in_place(design, plan, sources, plan.vms_gib)
+    restores = restores_in_place(design, plan, sources, {vm.id: vm.node for vm in design.vms})
     fastest = fastest_restore(restores)
     most_recent = min(restores, key=lambda restore: restore.last.rpo_s)
     # Two repositories differ only by the time of the copy, but offline media are days older.
@@ -62,10 +62,10 @@ def encryption_of(design: Design) -> Encryption | None:
 
 
 def restores_in_place(
-    design: Design, plan: BackupPlan, sources: Iterable[Repository], vm_ids: Container[str]
+    design: Design, plan: BackupPlan, sources: Iterable[Repository], hosts: Mapping[str, str]
 ) -> list[Restore]:
-    """Time the restore of these VMs onto their own storage, from each of the backups."""
-    return [restore_of(design, plan, _path(design, plan, source), vm_ids) for source in sources]
+    """Time the restore of VMs onto their own storage, from each of the backups. ``hosts`` has the node of each VM."""
+    return [restore_of(design, plan, _path(design, plan, source, hosts), hosts) for source in sources]
 
 
 def fastest_restore(restores: Iterable[Restore]) -> Restore:
@@ -88,15 +88,19 @@ def _days_back(plan: BackupPlan, source: Repository) -> int:
     return max(plan.policy.retention_days, age_days)
 
 
-def _path(design: Design, plan: BackupPlan, source: Repository) -> RestorePath:
+def _path(design: Design, plan: BackupPlan, source: Repository, hosts: Mapping[str, str]) -> RestorePath:
     over_link = set()
     if not source.is_offline_media:
         # The line from a copy outside ends at the first repository.
         site_id = source.site or plan.repository.site
-        over_link = {vm.id for vm in design.vms if not _has_place_at(design, vm, site_id)}
+        over_link = {
+            vm_id
+            for vm_id, node_id in hosts.items()
+            if design.site_by_node[node_id] != site_id and not _has_disks_at_both_sites(design, design.vm(vm_id))
+        }
     return RestorePath(source, over_link, mirrors_of(design))
 
 
-def _has_place_at(design: Design, vm: VirtualMachine, site_id: str | None) -> bool:
-    has_both_sites = vm.replicated and not is_from_backup(design, vm)
-    return has_both_sites or design.node(vm.node).site == site_id
+def _has_disks_at_both_sites(design: Design, vm: VirtualMachine) -> bool:
+    """A replica does not count, because it belongs to the other cluster and is only written by replication."""
+    return design.replica is None and vm.replicated and not is_from_backup(design, vm)

@@ -17,6 +17,12 @@ def site_links(design: Design) -> tuple[NetworkLink, ...]:
     return tuple(link for link in design.network_links if {link.a, link.b} == ends)
 
 
+def are_sites_cut_off(design: Design, down: Down) -> bool:
+    """Whether the two sites have IP links between them, and none of these works."""
+    links = site_links(design)
+    return bool(links) and not any(map(Links(design, BOOLEANS, down.is_up).ip_link_works, links))
+
+
 def replica_links(design: Design) -> tuple[NetworkLink, ...]:
     """Return those that carry the management network, which replication uses. A link that names none carries all."""
     network = management_network(design)

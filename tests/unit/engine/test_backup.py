@@ -10,12 +10,15 @@ from designer.drawing.overlays.overlay import condition_in
 from designer.drawing.symbols.display_state import VmStatus
 from designer.engine.backup.job import restore_obstacle
 from designer.engine.kernel.step_kind import StepKind
+from designer.engine.kernel.write_accounting import changed_kib
 from designer.engine.narration import backup as narration
 from designer.engine.simulation import Simulation
 from designer.engine.status.run_status import status_of
 from designer.film.if_fails.trial import try_failure
 from designer.film.next_action import next_action
 from designer.film.status_rows import status_rows
+from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.two_clusters.links import site_links
 from designer.model.backup import CopyPlace, RepositoryPlace
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from tests.support.ledger.checker import findings_in
@@ -225,3 +228,58 @@ def test_one_vm_is_restored_where_its_tier_does_not_fit_and_a_failback_then_says
 
     assert restore_obstacle(design, timeline.end) is narration.NO_ROOM_FOR_ALL
     assert simulation.refusal(do("failback")) is narration.ONLY_NEW_VMS_AWAY
+
+
+def with_backup_at_the_other_site(name):
+    return with_policy(design_named(name), repository_place=RepositoryPlace.SECONDARY, copy_place=CopyPlace.NONE)
+
+
+def links_cut(design):
+    return "fail " + "+".join(f"link:{link.id}" for link in site_links(design))
+
+
+def test_a_restore_from_the_other_site_is_no_faster_than_the_link():
+    design = with_backup_at_the_other_site("hyper-v-replica")
+    plan = backup_plan(design)
+    sent_mbit = sum(plan.vms_gib.values()) * 1073.74 * 8 / plan.policy.reduction
+
+    timeline = played(design, ATTACK, RESTORE)
+
+    longest_s = max(downtimes_s(timeline).values())
+    assert longest_s > DECISION_S + sent_mbit / max(link.rate_mbit for link in site_links(design))
+    assert longest_s == pytest.approx(attack_on(design).recovery.time_s)
+
+
+def test_a_restore_from_the_other_site_needs_a_working_link():
+    design = with_backup_at_the_other_site("hyper-v-replica")
+    simulation = Simulation(design)
+    simulation.play(do(links_cut(design)), do(ATTACK))
+
+    interrupted = played(design, ATTACK, RESTORE, f"{links_cut(design)}@{DECISION_S + 10}")
+
+    assert simulation.refusal(do(RESTORE)) is narration.NO_LINK
+    assert interrupted.actions[1].is_cut_short
+    assert {vm.data for vm in interrupted.end.vms} == {"encrypted"}
+
+
+def test_replicas_are_not_tested_after_an_attack_and_are_copied_anew_after_the_restore():
+    design = design_named("restored-tier")
+    simulation = Simulation(design)
+    simulation.play(do(ATTACK))
+
+    timeline = played(design, ATTACK, RESTORE)
+
+    assert simulation.refusal(do("test-failover")) is narration.REPLICAS_UNSAFE
+    copied = {vm_id for step in timeline.steps for vm_id in step.state.replica.copying}
+    assert copied == {"vm-01", "vm-02"}
+    assert timeline.end.replica.copying == ()
+
+
+def test_a_mirror_that_was_interrupted_during_a_restore_has_to_copy_the_restored_data():
+    design = design_named("srdf")
+
+    end = played(design, "fail array:array-s", "restore vm-01").end
+
+    (lun_id,) = design.vm("vm-01").luns
+    (writes,) = (writes for writes in end.writes if writes.pair == lun_id)
+    assert changed_kib(writes, design.lun(lun_id)) >= backup_plan(design).vms_gib["vm-01"] * 2**20

@@ -43,6 +43,14 @@ def encrypts(claim: Claim) -> None:
     expect(not claim.ledger.serving(index), "a VM still serves")
 
 
+@checks(IN_CAPTIONS, "The ransomware does not reach the VMs")
+def encrypts_nothing(claim: Claim) -> None:
+    index = _step(claim, "data-encrypted")
+    before, after = claim.ledger.states[index - 1 : index + 1]
+    expect(_with_data("encrypted", after) == _with_data("encrypted", before), "it encrypts some")
+    expect(not claim.ledger.serving(index), "a VM runs, so it can be reached")
+
+
 @checks(IN_CAPTIONS, "The second copy of {who} is encrypted too")
 def mirror_is_encrypted(claim: Claim) -> None:
     design, state = claim.ledger.design, _state_after(claim, "mirror-encrypted")
@@ -166,6 +174,7 @@ _REASONS: dict[str, Callable[[Claim, ClusterState], object]] = {
         not _has_safe_backup(claim) and claim.ledger.steps_of_kind("data-encrypted", until=max(claim.moments))
     ),
     "every usable backup is at a site that is down": lambda _, state: _has_failed(state, "site:"),
+    "no link leads from the backup to the servers": lambda _, state: readings.broken_parts(state),
     "another restore is under way": lambda _, state: state.backup and state.backup.is_restoring,
     "no VM is encrypted or has lost its disks": lambda _, state: not _with_data("encrypted", state),
     "no running server reaches the storage to restore onto": lambda _, state: readings.broken_parts(state),
@@ -181,8 +190,8 @@ _REASONS: dict[str, Callable[[Claim, ClusterState], object]] = {
         claim, _with_data("encrypted", state)
     ),
     "it is being restored from backup": lambda claim, state: _is_about(claim, _with_data("restoring", state)),
-    "replication passes the encryption on, so only a restore from backup helps": lambda _, state: _with_data(
-        "encrypted", state
+    "replication passes the encryption on, so only a restore from backup helps": lambda _, state: (
+        _with_data("encrypted", state) or _with_data("restoring", state)
     ),
     "it was restored as a new VM, which is not a cluster role yet": lambda claim, state: _is_about(
         claim, _new_vms(state)

@@ -65,7 +65,8 @@ def begins(claim: Claim) -> None:
     copies = copies_in(ledger.states[index])
     claim.expect_count(copies)
     _expect_site(claim, copies)
-    expect(ledger.states[index].vms == ledger.states[index - 1].vms, "it changes the real VMs")
+    before, after = ([(vm.node, vm.condition) for vm in state.vms] for state in ledger.states[index - 1 : index + 1])
+    expect(after == before, "it changes the real VMs")
     expect(all(ledger.design.vm(vm_id).replicated for vm_id in copies), "not all of them have a replica")
 
 
