@@ -18,6 +18,11 @@ def event_name(design: Design, effect: Effect) -> Message:
     return failure_in_sentence(design, parse_target(effect.event, design))
 
 
+def lost_site_name(design: Design, site_loss: Effect) -> str:
+    ((loss,),) = parse_target(site_loss.event, design)
+    return design.name_of(loss.id)
+
+
 def worst_event_sentence(name: Message) -> Message:
     """Say that a result describes the failure with this :func:`event_name`."""
     return msg("Worst case: {event}.", event=name)

@@ -12,7 +12,7 @@ from msgspec import Struct
 from designer.assessment.assumed_inputs import are_writes_mostly_assumed
 from designer.assessment.assumed_targets import has_own_targets
 from designer.assessment.witness_question import has_outside_witness, is_witness_undecided
-from designer.base.texts import Decimal, Message, msg, msg_in, with_label
+from designer.base.texts import Decimal, Message, msg, msg_in, sentence_of, sentences, with_label
 from designer.base.units import percent_text
 from designer.comparison.questions.question import OpenQuestion
 from designer.editing.requirements import table as facts
@@ -35,6 +35,32 @@ _REQUIRED, _NOT_REQUIRED = msg_in("requirement", "required"), msg_in("requiremen
 _AUTOMATIC_FAILOVER = SiteText(msg("Automatic failover if a site is lost"), msg("Automatic failover if a rack is lost"))
 _SURVIVAL = SiteText(msg("VMs survive the loss of a site"), msg("VMs survive the loss of a rack"))
 _RESTART_ON_SITE = SiteText(msg("VMs restart at their own site"), msg("VMs restart in their own rack"))
+_NO_THIRD_SITE = msg("No, so the loss of a site can need an administrator.")
+_DEMANDS: dict[tuple[str, bool], Message | SiteText] = {
+    (facts.COVERS_SITE_LOSS.id, True): SiteText(
+        msg("The VMs must survive the loss of a site."), msg("The VMs must survive the loss of a rack.")
+    ),
+    (facts.COVERS_SITE_LOSS.id, False): SiteText(
+        msg("The VMs need not survive the loss of a site."), msg("The VMs need not survive the loss of a rack.")
+    ),
+    (facts.AUTOMATIC_SITE_RECOVERY.id, True): SiteText(
+        msg("A lost site must fail over automatically."), msg("A lost rack must fail over automatically.")
+    ),
+    (facts.AUTOMATIC_SITE_RECOVERY.id, False): SiteText(
+        msg("The loss of a site may need an administrator."), msg("The loss of a rack may need an administrator.")
+    ),
+    (facts.AUTOMATIC_RECOVERY.id, True): msg("A failed server or link must not need an administrator."),
+    (facts.AUTOMATIC_RECOVERY.id, False): msg("A failed server or link may need an administrator."),
+    (facts.RESTART_ON_SITE.id, True): SiteText(
+        msg("A failed server's VMs must restart at their own site."),
+        msg("A failed server's VMs must restart in their own rack."),
+    ),
+    (facts.RESTART_ON_SITE.id, False): SiteText(
+        msg("A failed server's VMs may restart at the other site."),
+        msg("A failed server's VMs may restart in the other rack."),
+    ),
+}
+"""The statement of each default target, by whether it is required."""
 _USUAL_ORDER = (
     facts.THIRD_SITE,
     facts.NO_BACKUP,
@@ -59,6 +85,8 @@ class Assumption(Struct, frozen=True):
     id: str
     title: Message
     value: Message
+    statement: Message
+    """The assumption as the client reads it, in answer to a question about it."""
     field: str
     can_be_confirmed: bool = True
     """False where no value is known, or where confirming the fact would change it."""
@@ -125,15 +153,17 @@ def _third_site(designs: Sequence[Design]) -> Assumption | None:
             facts.THIRD_SITE,
             msg("A witness at a third site"),
             msg("none, so an administrator must recover a lost site"),
+            _NO_THIRD_SITE,
             "",
         )
     if not stretched or all(_is_confirmed(design, facts.THIRD_SITE) for design in stretched):
         return None
     if uses_third_site(stretched):
-        return Assumption(facts.THIRD_SITE, title, msg_in("third site", "available"), "")
+        available = msg("Yes. Without one, the loss of a site can need an administrator.")
+        return Assumption(facts.THIRD_SITE, title, msg_in("third site", "available"), available, "")
     if any(has_outside_witness(design) or has_unknown_witness(design) for design in stretched):
         return None
-    return Assumption(facts.THIRD_SITE, title, msg_in("third site", "none"), "")
+    return Assumption(facts.THIRD_SITE, title, msg_in("third site", "none"), _NO_THIRD_SITE, "")
 
 
 def _of_sites(design: Design) -> Iterator[Assumption]:
@@ -141,10 +171,17 @@ def _of_sites(design: Design) -> Iterator[Assumption]:
         return
     title, distance_km = msg("Distance between the sites"), known_distance_km(design)
     if distance_km and not assumes_one_location(design):
-        yield Assumption(facts.DISTANCE.id, title, msg("{value}\u00a0km", value=distance_km), facts.DISTANCE.id)
+        value = msg("{value}\u00a0km", value=distance_km)
+        yield Assumption(facts.DISTANCE.id, title, value, _distance_statement(value), facts.DISTANCE.id)
     else:
         value = msg("one location") if assumes_one_location(design) else msg("close together")
-        yield Assumption(facts.DISTANCE.id, title, value, facts.DISTANCE.id, can_be_confirmed=False)
+        yield Assumption(
+            facts.DISTANCE.id, title, value, _distance_statement(value), facts.DISTANCE.id, can_be_confirmed=False
+        )
+
+
+def _distance_statement(distance: Message) -> Message:
+    return sentences(sentence_of(distance), msg("Distance affects the links' price and delay."))
 
 
 def _of_targets(design: Design, designs: Sequence[Design]) -> Iterator[Assumption]:
@@ -163,25 +200,31 @@ def _of_targets(design: Design, designs: Sequence[Design]) -> Iterator[Assumptio
 
     if targets.headroom_percent is not None and _is_default(design, facts.HEADROOM):
         share = msg("at least {share}", share=percent_text(targets.headroom_percent))
-        yield Assumption(facts.HEADROOM.id, msg("Free memory after a failure"), share, facts.HEADROOM.id)
+        statement = msg("After a failure, {share} of the memory stays free.", share=share)
+        yield Assumption(facts.HEADROOM.id, msg("Free memory after a failure"), share, statement, facts.HEADROOM.id)
     if requirements.vcpus_per_core is not None and _is_default(design, facts.VCPU_RATIO):
         most = msg("at most {limit}", limit=Decimal(requirements.vcpus_per_core, 2, keep_zeros=False))
-        yield Assumption(facts.VCPU_RATIO.id, msg("vCPUs per core"), most, facts.VCPU_RATIO.id)
+        statement = msg("Virtual processors per core: {limit}.", limit=most)
+        yield Assumption(facts.VCPU_RATIO.id, msg("vCPUs per core"), most, statement, facts.VCPU_RATIO.id)
 
 
 def _of_workload(design: Design) -> Iterator[Assumption]:
     is_replicated = not design.is_single_site and copies_any_data(design)
     if is_replicated and are_writes_mostly_assumed(design):
         rate = msg("{rate} on average", rate=throughput_text(write_load(design).whole.average_mib_s))
-        yield Assumption(facts.WRITE_RATE, msg("How much the VMs write"), rate, WRITES)
+        statement = sentences(sentence_of(rate), msg("This sets the bandwidth between the sites."))
+        yield Assumption(facts.WRITE_RATE, msg("How much the VMs write"), rate, statement, WRITES)
     if design.cluster.requirements.backup is None and not _is_confirmed(design, facts.NO_BACKUP):
-        yield Assumption(facts.NO_BACKUP, msg("Backup"), msg("not part of this design"), facts.BACKUP.id)
+        statement = msg("Yes, so it is out of scope. Only a backup helps against ransomware.")
+        yield Assumption(facts.NO_BACKUP, msg("Backup"), msg("not part of this design"), statement, facts.BACKUP.id)
 
 
 def _demand(design: Design, fact: ClientFact, title: Message) -> Iterator[Assumption]:
     """Yield the assumption of a target that is either required or not, if nobody has stated which."""
     if _is_default(design, fact):
-        yield Assumption(fact.id, title, _REQUIRED if fact.in_force(design)[""] else _NOT_REQUIRED, fact.id)
+        is_required = bool(fact.in_force(design)[""])
+        statement = worded_for(_DEMANDS[fact.id, is_required], design)
+        yield Assumption(fact.id, title, _REQUIRED if is_required else _NOT_REQUIRED, statement, fact.id)
 
 
 def _follows_defaults(design: Design, case: FailureCase) -> bool:

@@ -42,6 +42,11 @@ def _with_restore(design: Design, played: Sequence[ActionResult]) -> tuple[Actio
 
 
 def replay(design: Design, result: ReplayableResult) -> Timeline:
+    """Return the run of :func:`replayed_simulation`."""
+    return replayed_simulation(design, result).timeline()
+
+
+def replayed_simulation(design: Design, result: ReplayableResult) -> Simulation:
     """Play the result's event to the end of its recovery, without any restore after a failure.
 
     As in the failure matrix, an administrator acts after the last of several failures. Only a failover between two
@@ -53,7 +58,7 @@ def replay(design: Design, result: ReplayableResult) -> Timeline:
         is_last = number == len(result.actions)
         if action.kind is ActionKind.FAIL and (is_last or design.replica is not None):
             recover(simulation, simulation.timeline(), is_prompt=True)
-    return simulation.timeline()
+    return simulation
 
 
 def recover(simulation: Simulation, timeline: Timeline, *, is_prompt: bool = False) -> Timeline:

@@ -48,5 +48,11 @@ def _explained(blocks: tuple[Block, ...], pattern: str, translator: Translator) 
                 return (*blocks[:place], replace(block, blocks=inner), *blocks[place + 1 :])
         elif any(re.search(pattern, translator.render(text)) for text in texts_in((block,))):
             end = place + 1 if place == 0 or isinstance(block, Paragraph | Prose) else place
+            while end < len(blocks) and _has_label(block) and _has_label(blocks[end]):  # these form a list
+                end += 1
             return (*blocks[:end], _EXPLANATIONS[pattern], *blocks[end:])
     return None
+
+
+def _has_label(block: Block) -> bool:
+    return isinstance(block, Paragraph) and bool(block.label)

@@ -19,6 +19,7 @@ class Chapter(StrEnum):
     VARIANTS = "variants"
     CRITERIA = "criteria"
     ARCHITECTURE = "architecture"
+    HOW_IT_WORKS = "how-it-works"
     SITES = "sites"
     NODES = "nodes"
     ADDRESSES = "addresses"
@@ -68,6 +69,7 @@ _TITLES = {
     Chapter.VARIANTS: msg("Options considered"),
     Chapter.CRITERIA: msg("Detailed comparison"),
     Chapter.ARCHITECTURE: msg("Architecture"),
+    Chapter.HOW_IT_WORKS: msg("How it works"),
     Chapter.SITES: msg("Sites, nodes and networks"),
     Chapter.NODES: msg("Node configuration"),
     Chapter.ADDRESSES: msg("Address plan"),
@@ -113,6 +115,7 @@ _CHAPTERS = {
         Chapter.VARIANTS,
         Chapter.CRITERIA,
         Chapter.ARCHITECTURE,
+        Chapter.HOW_IT_WORKS,
         Chapter.CAPACITY,
         Chapter.SITES,
         Chapter.STORAGE,
@@ -211,6 +214,8 @@ _OPTIONAL = {
     ),
 }
 HLD_TITLES = {
+    Chapter.REGISTERS: msg("Requirements"),
+    Chapter.ARCHITECTURE: msg("The design"),
     Chapter.CAPACITY: msg("Servers and capacity"),
     Chapter.MATERIALS: msg("What to buy and to provide"),
     Chapter.ASSUMPTIONS: msg("Assumptions"),

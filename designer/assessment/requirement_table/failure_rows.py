@@ -103,7 +103,12 @@ def single_failure_rows(variant: Assessment) -> FailureRows:
 def site_loss_results(variant: Assessment) -> Iterator[tuple[Message, Message]]:
     """Yield each site with the result of its loss, worded as in the row that has the worst of them."""
     for effect in variant.singles.of(FailureKind.SITE):
-        yield effect.title, _total_row(variant.design, RowId.SITE, WorstCase((effect,))).whole_result
+        yield effect.title, site_loss_row(variant.design, effect).whole_result
+
+
+def site_loss_row(design: Design, site_loss: Effect) -> RequirementRow:
+    """Return the row that a lost site would have if this were the only such failure."""
+    return _total_row(design, RowId.SITE, WorstCase((site_loss,)))
 
 
 def then_server_row(variant: Assessment) -> RequirementRow:

@@ -198,6 +198,11 @@ class RequirementRow(Struct, frozen=True):
         return self.id.startswith(("error-", "warning-"))
 
     @property
+    def is_plain_result(self) -> bool:
+        """Whether it only informs, having neither a target nor a status."""
+        return self.required == NO_TARGET and self.status is None
+
+    @property
     def is_open_point(self) -> bool:
         return self.status in {Status.OPEN, Status.MISSED} and not self.is_accepted
 

@@ -70,7 +70,7 @@ def lost_option(
     project: Project, product: StorageProduct, variant: Assessment, winner: Assessment, *, rival: Design
 ) -> ConsideredOption:
     """``rival`` is the winner's design as the project will have it."""
-    return _with_figures(ruled_out_option(project, product, _rejection(variant, winner), rival), variant, winner)
+    return _with_figures(ruled_out_option(project, product, rejection_of(variant, winner), rival), variant, winner)
 
 
 def unlisted_option(
@@ -89,7 +89,7 @@ def _with_figures(option: ConsideredOption, variant: Assessment, winner: Assessm
     )
 
 
-def _rejection(variant: Assessment, winner: Assessment) -> Rejection:
+def rejection_of(variant: Assessment, winner: Assessment) -> Rejection:
     """Return the first step of the ranking at which the variant is behind."""
     if lacks_only_support(variant, winner):
         # One that is clearly dearer would lose with the support too.

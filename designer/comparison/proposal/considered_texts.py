@@ -35,9 +35,14 @@ _REASONS = {
 
 
 def considered_rows(project: Project, words: DefaultNames) -> list[tuple[Message | str, Message]]:
-    """Return the name and the reason of each option that still holds, and that is no variant of the project."""
-    options = [option for option in current_options(project) if not _is_a_variant(option, project)]
-    return [(_name(option, words), _reason(option, project.design(option.rival).label)) for option in options]
+    """Return the name and the reason of each of the :func:`options_beside_variants`."""
+    options = options_beside_variants(project)
+    return [(option_name(option, words), _reason(option, project.design(option.rival).label)) for option in options]
+
+
+def options_beside_variants(project: Project) -> list[ConsideredOption]:
+    """Return the options that still hold, and that are no variants of the project."""
+    return [option for option in current_options(project) if not _is_a_variant(option, project)]
 
 
 def unlisted_saving_text(project: Project, design_id: str) -> Message | None:
@@ -46,7 +51,7 @@ def unlisted_saving_text(project: Project, design_id: str) -> Message | None:
     option = next((option for option in unlisted if option.rival == design_id and products_in([option])), None)
     if option is None or project.prices.product_list is None or _is_a_variant(option, project):
         return None
-    label = _name(option, _NAMES_IN_ANY_LANGUAGE)
+    label = option_name(option)
     if option not in current_options(project):  # an edit has outdated the figure
         return msg("On servers that are not in the price list, {label} may cost less.", label=label)
     return msg(
@@ -91,7 +96,7 @@ def _is_a_variant(option: ConsideredOption, project: Project) -> bool:
     return any((product_of(design), counts_of(design)) == shape for design in project.designs)
 
 
-def _name(option: ConsideredOption, words: DefaultNames) -> Message | str:
+def option_name(option: ConsideredOption, words: DefaultNames = _NAMES_IN_ANY_LANGUAGE) -> Message | str:
     product = product_named(option.product)
     if option.node_counts is None:
         return product.title

@@ -140,9 +140,9 @@ def memory_bar(box: Rect, used_mib: int, available_mib: int, health: Health = He
 
 
 def votes_text(votes: int, configured: int) -> Message:
-    """``1 vote``, ``0 votes``; ``current vote 0`` for the one that dynamic quorum has withdrawn."""
+    """``1 vote``, ``0 votes``; ``no vote now`` for the one that dynamic quorum has withdrawn."""
     if configured and not votes:
-        return msg("current vote 0")
+        return msg("no vote now")
     return msg_n("{n} vote", "{n} votes", votes)
 
 
@@ -273,7 +273,7 @@ def _if_it_fits(label: Pill, front: Rect, start: float) -> Pill | None:
 
 
 def _unusual_vote(look: NodeLook) -> Message | None:
-    """Return ``no vote`` or ``current vote 0``; None for the usual one vote, and for a node that is down."""
+    """Return ``no vote`` or ``no vote now``; None for the usual one vote, and for a node that is down."""
     if look.votes == look.configured == 1 or look.health.is_down:
         return None
     return votes_text(look.votes, look.configured) if look.configured else msg_in("on a node", "no vote")

@@ -76,7 +76,6 @@ class Frame:
     is_compact: bool = False
     is_on_screen: bool = False
     has_legend: bool = False
-    lists_networks: bool = True
 
     @cached_property
     def sites(self) -> tuple[Site, ...]:

@@ -72,8 +72,7 @@ def network_items(frame: Frame) -> Iterator[SceneItem]:
     if frame.has_legend and (entries := line_entries(items, meanings)):
         yield (legend := legend_item(entries, items, frame.lettering))
         table_top = legend.bounds.bottom + PADDING / 2
-    if frame.lists_networks:
-        yield from table_items(frame, table_top, max(whole.width, PAPER_WIDTH - 2 * _LANE))
+    yield from table_items(frame, table_top, max(whole.width, PAPER_WIDTH - 2 * _LANE))
 
 
 @dataclass(frozen=True)

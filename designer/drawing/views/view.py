@@ -67,7 +67,6 @@ def cluster_scene(
         lettering.is_brief,
         options.is_on_screen,
         has_legend,
-        options.lists_networks,
     )
     return ordered(_ITEMS[view](frame))
 

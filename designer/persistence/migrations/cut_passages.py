@@ -128,7 +128,14 @@ CUT_PASSAGES = (
 
 A name without ``lld/`` is the high-level design's.
 """
-CUT_IN_FORMAT_17 = (CutPassage("*registers/options-*"), CutPassage("*availability/sensitivity"))
+CUT_IN_FORMAT_17 = (
+    CutPassage("*registers/options-*"),
+    CutPassage("*availability/sensitivity"),
+    CutPassage("registers/decisions", successors=("architecture/decisions/own",)),
+    CutPassage("registers/tier-members"),
+    CutPassage("storage/storage-diagram"),
+    CutPassage("networks/network-diagram"),
+)
 """The passages that a file of format 16 can still have. ``CUT_PASSAGES`` are those that were cut before."""
 
 _HEADING = re.compile(r"^ {0,3}#{1,6}\s", re.MULTILINE)

@@ -1,6 +1,7 @@
 """The registers chapter: the table of requirements, the client's facts, and the architect's entries."""
 
 import re
+from collections.abc import Collection
 from operator import attrgetter
 
 from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop, with_label
@@ -8,10 +9,11 @@ from designer.editing.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 from designer.model.design import Design
 from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.model.tiers import tier_groups
-from designer.report.chapter import Chapter
+from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.column_table import TableBuilder
 from designer.report.content import Block, Cell, Look, Paragraph, Section, Table
 from designer.report.evidence import Evidence
+from designer.report.profile import Profile
 from designer.report.sections.requirements import requirements_table
 from designer.report.sections.services import services_table
 from designer.report.sections.story.open_points import leading_points
@@ -39,24 +41,29 @@ _WIDE = frozenset({"reason", "mitigation"})
 _TEST_ID = re.compile(r"\bT-\d+")
 
 
-def registers_section(evidence: Evidence, *, with_tests: bool = True, has_summary: bool = True) -> Section | None:
+def registers_section(evidence: Evidence, profile: Profile, printed: Collection[Chapter]) -> Section | None:
     """Return the requirements with their results, and then one table for each register that has entries.
 
-    ``with_tests`` says that the document has the test plan, so that tests can be cited. The table has the actions
-    unless a summary lists them all.
+    It leaves out what another of the ``printed`` chapters has. The summary has the actions, if it lists them all. In
+    the high-level design, the chapter on failures has the results without a target, and the design has the decisions.
     """
-    design = evidence.chosen.design
+    design, is_hld = evidence.chosen.design, profile is Profile.HLD
+    with_tests = Chapter.TESTS in printed
     registers = printed_entries(evidence.project, design)
     if not with_tests:
         registers = tuple(map(_without_cited_tests, registers))
+    if is_hld and Chapter.ARCHITECTURE in printed:
+        registers = tuple(entry for entry in registers if entry.kind is not RegisterKind.DECISION)
     requirements = evidence.requirements
-    summarised = leading_points(requirements) if has_summary else []
+    summarised = leading_points(requirements) if Chapter.SUMMARY in printed else []
     with_actions = len(summarised) < len(requirements.open_points)
 
+    only_targets = is_hld and Chapter.OUTAGES in printed
+    targets = requirements_table(evidence, with_tests=with_tests, with_actions=with_actions, only_targets=only_targets)
     prose = "\n".join(own_texts(evidence.project))
     tables: list[Block | None] = [
-        requirements_table(evidence, with_tests=with_tests, with_actions=with_actions),
-        _tier_members(design),
+        targets,
+        None if is_hld else _tier_members(design),
         _client_facts(design),
         services_table(design),
     ]
@@ -66,7 +73,8 @@ def registers_section(evidence: Evidence, *, with_tests: bool = True, has_summar
             is_referred_to = any(entry.id in prose for entry in entries)
             tables.append(_table(kind, entries, with_ids=is_referred_to))
     blocks = tuple(table for table in tables if table is not None)
-    return Section(Chapter.REGISTERS.heading, blocks) if blocks else None
+    title = HLD_TITLES[Chapter.REGISTERS] if is_hld else Chapter.REGISTERS.heading
+    return Section(title, blocks) if blocks else None
 
 
 def _without_cited_tests(entry: RegisterEntry) -> RegisterEntry:

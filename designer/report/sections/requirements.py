@@ -14,7 +14,9 @@ _SUBJECT_WIDTH = 130.0
 STATUS_TONES = {None: Tone.PLAIN, Status.MET: Tone.GOOD, Status.OPEN: Tone.CAUTION, Status.MISSED: Tone.BAD}
 
 
-def requirements_table(evidence: Evidence, *, with_tests: bool = True, with_actions: bool = False) -> Table | None:
+def requirements_table(
+    evidence: Evidence, *, with_tests: bool = True, with_actions: bool = False, only_targets: bool = False
+) -> Table | None:
     """Return the rows, perhaps with the test that proves each; None if the design has no failures to assess."""
     variant = evidence.chosen
     if not variant.failures:
@@ -23,6 +25,8 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True, with_acti
     rows = [row for row in evidence.requirements.rows if not (evidence.is_review and row.is_finding)]
     # An accepted error is listed once, with the other accepted findings.
     rows = [row for row in rows if row.kind != "accepted"]
+    if only_targets:
+        rows = [row for row in rows if not row.is_plain_result]
     with_actions = with_actions and not evidence.is_review
 
     table = TableBuilder(rows)

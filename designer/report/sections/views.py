@@ -17,7 +17,7 @@ from designer.report.sections.variants import caption_of, overview_figure
 _CAPTION_ROOM, _OVERVIEW_HEIGHT = 50.0, 400.0
 
 
-def view_figures(evidence: Evidence, view: View, *, lists_networks: bool = True) -> tuple[Block, ...]:
+def view_figures(evidence: Evidence, view: View) -> tuple[Block, ...]:
     """Fit the view into the text column, in a form that is legible there. An empty view gives no figure."""
     design = evidence.chosen.design
     shown = {View.OVERVIEW: design.nodes, View.NETWORK: design.switches, View.STORAGE: design.nodes and design.luns}
@@ -27,7 +27,7 @@ def view_figures(evidence: Evidence, view: View, *, lists_networks: bool = True)
     if view is View.OVERVIEW:
         figure = overview_figure(evidence.chosen, caption_of(design), _OVERVIEW_HEIGHT, legend=True)
         return (replace(figure, scene=with_vm_key(figure.scene, design, evidence.ruler)),)
-    options = PictureOptions(least_text=LARGEST_TEXT, lists_networks=lists_networks or has_drawing)
+    options = PictureOptions(least_text=LARGEST_TEXT)
     scene = compose_view(design, view, evidence.ruler, evidence.translator, options=options)
     largest = writer_of(design).largest_view_scale
     scale = min(largest, fitting_scale(scene.bounds, PORTRAIT.room_width, PORTRAIT.room_height - _CAPTION_ROOM))

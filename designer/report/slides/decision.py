@@ -8,15 +8,16 @@ from collections.abc import Sequence
 from copy import replace
 from math import ceil
 
-from designer.base.texts import msg, msg_n, sentences_in, with_full_stop, with_label
+from designer.base.texts import msg, msg_n, sentences, sentences_in, with_full_stop, with_label
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.content import Text
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import as_sentence
 from designer.report.sections.story.key_figures import cost_figure
-from designer.report.sections.story.open_points import ASSUMPTIONS_TO_CONFIRM, OPEN_POINTS, all_points
+from designer.report.sections.story.open_points import OPEN_POINTS, all_points
 from designer.report.sections.story.price import price_sentence, printed_price
+from designer.report.sections.story.questions import PLEASE_CONFIRM
 from designer.report.slides.deck import PANEL_PADDING, Slide, SlideText, SlideTextBox, SlideTopic
 from designer.report.slides.fitting import READABLE_SIZE
 from designer.report.slides.frame import DETAIL_SIZE, NOTE_SIZE
@@ -119,7 +120,7 @@ def _lists(wording: SlideWording, typesetter: SlideTypesetter, assumed_count: in
     for heading, paragraphs in (
         (msg("Equipment"), equipment),
         (OPEN_POINTS, points),
-        (ASSUMPTIONS_TO_CONFIRM, assumed),
+        (PLEASE_CONFIRM, assumed),
     ):
         if paragraphs:
             lists.append([typesetter.heading(heading, _REASON_SIZE, Role.PRIMARY), *paragraphs])
@@ -148,5 +149,5 @@ def _point_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
     has_own_assumptions = wording.has_own_text("summary/assumed") or wording.has_own_text("slides/decision/assumed")
     if advice.evidence.assumptions and not has_own_assumptions:
         notes.append(msg("Please confirm or correct what we have assumed."))
-        notes += (with_full_stop(assumption.text) for assumption in advice.evidence.assumptions)
+        notes += (sentences(asked.question, asked.assumed) for asked in advice.questions)
     return notes

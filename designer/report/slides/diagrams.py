@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from copy import replace
 from functools import partial
 
-from designer.base.texts import msg, with_label
+from designer.base.texts import msg, sentences, with_full_stop, with_label
 from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
@@ -15,7 +15,9 @@ from designer.report.evidence import AnalysedDesign, cover_diagram
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.control import title_of
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.decisions import design_decisions
 from designer.report.sections.story.headlines import as_sentence
+from designer.report.sections.story.overview_texts import structure_text
 from designer.report.sections.variants import alt_text
 from designer.report.slides.deck import (
     Slide,
@@ -64,8 +66,12 @@ def design_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideT
     diagram = _diagram(advice.evidence.chosen, typesetter.frame.picture_room, typesetter)
     topics = ((msg("Servers"), chosen.hardware.size_text), *writer.operation(chosen))
     facts = (with_label(title, value) for title, value in topics)
-    introduction = wording.as_in_document("architecture/conclusion", writer.introduction(chosen.design))
-    return typesetter.slide(SlideTopic.DESIGN, headline, (diagram,), (*introduction, *facts))
+    introduction = wording.as_in_document("architecture/conclusion", structure_text(chosen.design))
+    notes = [*introduction, *facts]
+    for decision in design_decisions(advice.evidence):
+        generated = sentences(with_full_stop(decision.choice), *(ground.text for ground in decision.grounds))
+        notes += wording.as_in_document(f"architecture/decisions/{decision.key}", generated)
+    return typesetter.slide(SlideTopic.DESIGN, headline, (diagram,), notes)
 
 
 def _subtitle(facts: Sequence[Text], typesetter: SlideTypesetter) -> SlideTextBox:

@@ -2,20 +2,24 @@
 
 from collections.abc import Sequence
 
+from designer.assessment.effect import Effect
+from designer.assessment.effects import FailureKind
 from designer.assessment.event_result import failure_result
 from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.errors import SimulationRefused
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, as_message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.film.beat import BeatKind
 from designer.film.film import Film
 from designer.film.replay import replay
+from designer.film.walkthrough import explained_site_loss
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.report.content import Text
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.explanations import server_failure_explanation, site_loss_explanation
 from designer.report.sections.story.headlines import as_sentence
 from designer.report.slides.deck import BODY_BOX, Slide, SlideFilm, SlideTopic
 from designer.report.slides.diagrams import READABLE_TEXT
@@ -56,9 +60,24 @@ def failure_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
         timeline = replay(design, failure_result(design, effect))
     except SimulationRefused:
         return None
-    explanation = sentences(effect.reason, writer_of(design).phrases(design).times_note)
+    explanation = sentences(
+        _failure_explanation(advice, wording, effect, timeline), writer_of(design).phrases(design).times_note
+    )
     film = _film(design, timeline, typesetter)
     return _film_slide(SlideTopic.FAILURE, headline, film, typesetter, explanation=explanation)
+
+
+def _failure_explanation(advice: ClientAdvice, wording: SlideWording, failure: Effect, run: Timeline) -> Message:
+    """Quote the chapter How it works, if that explains this failure."""
+    variant = advice.chosen
+    lines: list[Text] = []
+    if failure == explained_site_loss(variant):
+        generated = site_loss_explanation(variant, failure, run)
+        lines = wording.as_in_document("how-it-works/site-is-lost/explanation", generated)
+    elif failure in variant.singles.of(FailureKind.NODE):
+        generated = server_failure_explanation(variant.design, failure)
+        lines = wording.as_in_document("how-it-works/server-fails/explanation", generated)
+    return sentences(*map(as_message, lines)) if lines else failure.reason
 
 
 def run_slide(

@@ -18,6 +18,7 @@ SLIDES = "slides"
 REPEATED = "~"
 """Marks a name that a chapter gave twice by mistake, as in ``nodes/facts~2``. The tests allow none."""
 _CHAPTER_TEXT = "text:"
+_FULL = "/"
 
 
 def chapter_scope(profile: Profile, chapter: str) -> str:
@@ -38,6 +39,11 @@ def name_in_document(name: str) -> str:
 def chapter_of(name: str) -> str:
     """Return the key of the chapter that a passage or a chapter's text belongs to, or ``SLIDES``."""
     return chapter_of_text(name) or name_in_document(name).partition("/")[0]
+
+
+def full_name(name: str) -> str:
+    """Mark a name as complete, for a passage that keeps it although it has moved to another chapter."""
+    return f"{_FULL}{name}"
 
 
 def note_name(table_name: str) -> str:
@@ -104,6 +110,8 @@ class _Namer:
             return block
         if isinstance(block, Landscape):
             return Landscape(self.all_named(block.blocks, scope))
+        if block.name.startswith(_FULL):
+            return structs.replace(block, name=block.name.removeprefix(_FULL))
         if not isinstance(block, Section):
             return structs.replace(block, name=self._unique(f"{scope}/{block.name}")) if block.name else block
         heading_name = ""

@@ -5,12 +5,13 @@ from typing import ClassVar
 
 from designer.analysis.lookups import cluster_sites, swaps_roles
 from designer.assessment.assess import Assessment
+from designer.assessment.mechanisms import client_networks, vm_networks
 from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
 from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text, rate_text
 from designer.infrastructure.storage.racks import SiteText, heartbeat_between_sites
 from designer.infrastructure.topology.carriers import carriers_of
 from designer.model.design import Design
-from designer.model.link import Network, NetworkRole
+from designer.model.link import Network
 from designer.model.products import has_unknown_storage, products_of
 from designer.model.site import SiteRole
 from designer.model.unknowns import has_unknown_failover
@@ -148,17 +149,9 @@ def _links(design: Design) -> Iterator[Topic]:
         yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), with_semicolons(*parts)
 
 
-def _client_networks(design: Design) -> list[Network]:
-    if len(cluster_sites(design)) < 2:
-        return []
-    return [network for network in design.networks if NetworkRole.CLIENT in network.roles]
-
-
 def _subnets(design: Design) -> Iterator[Message]:
     """Say first whether a VM keeps its address, and then what the builder must know about that."""
-    clients = _client_networks(design)
-    if clients and design.switches:
-        clients = [network for network in design.networks if network.is_for_vms] or clients
+    clients = vm_networks(design)
     if any(not network.stretched for network in clients):
         yield msg(
             "Clients use a different subnet at each site, so a VM that moves to the other site needs a new IP address."
@@ -207,7 +200,7 @@ def _paths(design: Design) -> Iterator[Message]:
 
 def _records(design: Design) -> Message | None:
     """Say how long DNS delays clients, where an address changes in a failover."""
-    clients = _client_networks(design)
+    clients = client_networks(design)
     if not clients:
         return None
     if all(network.stretched for network in clients):

@@ -1,4 +1,4 @@
-"""The architecture chapter: the design in one sentence, its diagram, its parts and its weak points."""
+"""The architecture chapter: a paragraph on the design, its diagram, its parts, its weak points and the decisions."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -17,6 +17,7 @@ from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice, phrase_of_choice
 from designer.model.products import has_unknown_storage
 from designer.model.unknowns import UNKNOWN, has_unknown_size
+from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
@@ -24,11 +25,16 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
+from designer.report.sections.story.overview_texts import structure_text
 from designer.report.sections.topics import Topic, topics_table
 
 
 def architecture_section(
-    variant: AnalysedDesign, diagram: tuple[Block, ...] = (), *, with_description: bool = False
+    variant: AnalysedDesign,
+    diagram: tuple[Block, ...] = (),
+    decisions: Section | None = None,
+    *,
+    with_description: bool = False,
 ) -> Section:
     """Describe the design, and name its open and accepted findings."""
     design = variant.design
@@ -38,7 +44,7 @@ def architecture_section(
         writer = writer_of(design)
         topics = (*_equipment(variant), *writer.operation(variant.assessment), *_defaults(variant))
         blocks = [
-            Paragraph(writer.introduction(design), name="conclusion"),
+            Paragraph(structure_text(design), name="conclusion"),
             *blocks,
             *missing_copy_warning(design),
             *diagram,
@@ -47,7 +53,8 @@ def architecture_section(
     requirements = requirement_table(variant.assessment)
     # The open findings of Today are in the chapter Current state.
     findings = [finding for finding in variant.findings if finding.waived or not design.is_today]
-    return Section(msg("Architecture"), (*blocks, *findings_tables(design, findings, requirements)))
+    blocks += findings_tables(design, findings, requirements)
+    return Section(HLD_TITLES[Chapter.ARCHITECTURE], (*blocks, decisions) if decisions else tuple(blocks))
 
 
 def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:

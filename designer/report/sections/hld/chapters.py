@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from designer.drawing.views.annotations import is_annotated
 from designer.model.view import View
 from designer.report.chapter import Chapter
 from designer.report.content import Block
@@ -9,6 +10,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.cost_chart import cost_chart
+from designer.report.sections.hld.decisions import decisions_section
 from designer.report.sections.hld.networks import short_networks_section
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.purchase import purchase_section
@@ -18,13 +20,19 @@ from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.views import view_figures
 
 
-def architecture_chapter(evidence: Evidence) -> Block:
+def architecture_chapter(evidence: Evidence, *, with_own_decisions: bool = True) -> Block:
     diagram = view_figures(evidence, View.OVERVIEW)
-    return architecture_section(evidence.chosen, diagram, with_description=not evidence.is_comparison)
+    decisions = decisions_section(evidence, with_own=with_own_decisions)
+    return architecture_section(evidence.chosen, diagram, decisions, with_description=not evidence.is_comparison)
 
 
 def storage_chapter(evidence: Evidence) -> Block | None:
-    return storage_section(evidence.chosen.assessment, view_figures(evidence, View.STORAGE))
+    return storage_section(evidence.chosen.assessment, _annotated_view(evidence, View.STORAGE))
+
+
+def _annotated_view(evidence: Evidence, view: View) -> tuple[Block, ...]:
+    """The ports and single volumes are for the low-level design, unless the architect has drawn in their view."""
+    return view_figures(evidence, view) if is_annotated(evidence.chosen.design, view) else ()
 
 
 def purchase_chapter(evidence: Evidence) -> Block | None:
@@ -33,13 +41,11 @@ def purchase_chapter(evidence: Evidence) -> Block | None:
 
 
 def networks_chapter(evidence: Evidence) -> Block | None:
-    view = view_figures(evidence, View.NETWORK, lists_networks=False)
-    return short_networks_section(evidence.chosen.assessment, view)
+    return short_networks_section(evidence.chosen.assessment, _annotated_view(evidence, View.NETWORK))
 
 
 HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.VARIANTS: options_chapter,
-    Chapter.ARCHITECTURE: architecture_chapter,
     Chapter.CAPACITY: lambda evidence: servers_section(evidence.chosen.assessment),
     Chapter.STORAGE: storage_chapter,
     Chapter.NETWORKS: networks_chapter,

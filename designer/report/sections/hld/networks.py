@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.infrastructure.storage.racks import SiteText
 from designer.model.design import Design
 from designer.model.products import products_of
 from designer.report.by_kind import texts_for
@@ -47,12 +48,28 @@ def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ())
         )
     addresses = writer_of(design).addresses(design)
     blocks = (
-        Paragraph(opening, name="conclusion"),
+        Paragraph(sentences(opening, _crossing_traffic(design)), name="conclusion"),
         Paragraph(addresses, name="addresses") if addresses else None,
         *view,
         route_traffic_table(assessment),
     )
     return Section(msg("Networks"), tuple(block for block in blocks if block is not None))
+
+
+def _crossing_traffic(design: Design) -> Message | None:
+    """Say what the links between the sites are for."""
+    if design.is_single_site or not design.network_links:
+        return None
+    if design.replica is not None:
+        return msg(
+            "Replication crosses the WAN, but no heartbeats do. If the WAN is cut, the VMs therefore keep running, and "
+            "only their replicas fall behind."
+        )
+    crossing = SiteText(
+        msg("The links between the sites carry the servers' heartbeats, and the memory of VMs that move."),
+        msg("The links between the racks carry the servers' heartbeats, and the memory of VMs that move."),
+    )
+    return crossing.in_document(design)
 
 
 def _switching(design: Design) -> Iterator[Message]:

@@ -1,4 +1,4 @@
-"""The options: one table under the variants' miniatures, the architect's line on each, and the costs."""
+"""The options: a line on each variant, one table under their miniatures, and the costs."""
 
 from collections.abc import Iterator, Sequence
 from copy import replace
@@ -14,6 +14,7 @@ from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Ro
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.hld.cost_chart import cost_chart
+from designer.report.sections.story.decisions import BY_COST, evaluated_alternatives, with_drawback
 from designer.report.sections.story.option_rows import (
     ALIKE_IN_THESE_TITLE,
     OptionRow,
@@ -22,7 +23,9 @@ from designer.report.sections.story.option_rows import (
     options_caveats,
     today_first,
 )
+from designer.report.sections.story.overview_texts import option_text
 
+_CLOSE_PERCENT = 10
 _MOST_OTHERS = 3
 """The variants that fit into a table beside the chosen one."""
 _TITLE_WIDTH, _NARROW_TITLE_WIDTH, _SKETCH_GAP = 96.0, 80.0, 8.0
@@ -32,7 +35,7 @@ def options_chapter(evidence: Evidence) -> Block | None:
     """Return None for a single variant."""
     if not evidence.is_comparison:
         return None
-    return Section(Chapter.VARIANTS.heading, (*_tables(evidence), *_descriptions(evidence), *cost_chart(evidence)))
+    return Section(Chapter.VARIANTS.heading, (*_descriptions(evidence), *_tables(evidence), *_costs(evidence)))
 
 
 def _tables(evidence: Evidence) -> Iterator[Table]:
@@ -87,11 +90,28 @@ def _rows(options: Sequence[OptionRow], chosen_place: int, alike_title: Message)
 
 
 def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:
-    """Yield the architect's line on each variant."""
+    """Yield the architect's line on each variant, or else a sentence on what it is."""
     for variant in chosen_first(evidence):
         design = variant.design
-        if description := _description(evidence, design):
+        if description := _description(evidence, design) or option_text(design):
             yield Paragraph(description, label=with_full_stop(design.label), name=f"description-{design.id}")
+
+
+def _costs(evidence: Evidence) -> Iterator[Block]:
+    """Yield the chart, after a paragraph that also names the close rivals which are no variants."""
+    chart = cost_chart(evidence)
+    texts = [msg("The bars show where the money goes in each option.")] if chart else []
+    for rival in evaluated_alternatives(evidence):
+        is_close = rival.extra_percent is not None and rival.extra_percent < _CLOSE_PERCENT
+        if not rival.design_id and is_close and rival.rejection in BY_COST:
+            texts.append(msg("We also evaluated {rival}.", rival=with_drawback(rival)))
+    if len(texts) > len(chart):
+        texts.append(
+            msg("A difference this small is within the error of our estimates, so it is worth a quotation too.")
+        )
+    if texts:
+        yield Paragraph(sentences(*texts), name="costs")
+    yield from chart
 
 
 def _description(evidence: Evidence, design: Design) -> str:

@@ -26,14 +26,16 @@ from designer.assessment.stopped_replication import strands_current_copy
 from designer.assessment.worst_case import WorstCase, worst_case
 from designer.assessment.worst_case_texts import event_name, worst_event_sentence
 from designer.base.texts import Message, msg, msg_in, sentences, with_label
+from designer.film.walkthrough import shows_site_return
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import tier_groups
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Column, GroupRow, Paragraph, Row, Section, Table
+from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.planned_work import planned_work
 from designer.report.sections.story.risks import leading_risks
 
 _SITE_THEN_SERVER = ((PartClass.SITE,), (PartClass.SERVER,))
@@ -55,7 +57,8 @@ class _Line(Struct, frozen=True):
     data_loss: Message
 
 
-def outages_chapter(evidence: Evidence) -> Section | None:
+def outages_chapter(evidence: Evidence, *, has_how_it_works: bool = False) -> Section | None:
+    """The failback is left to the chapter How it works, if the document has that and it shows the site's return."""
     variant = evidence.chosen.assessment
     if not variant.failure_classes:
         return None
@@ -63,13 +66,12 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     opening = Paragraph(_opening(variant, table), name="conclusion")
     if variant.idle_count:  # the rows read "not assessed"
         return Section(Chapter.OUTAGES.heading, (opening,))
-    failback = writer_of(variant.design).failback_after_loss(variant)
-    blocks = (
-        opening,
-        _table(evidence, table),
-        Paragraph(failback, label=msg("Failback."), name="failback", is_optional=table.cannot_fail_over),
-    )
-    return Section(Chapter.OUTAGES.heading, blocks)
+    blocks: list[Block] = [opening, _table(evidence, table)]
+    if not (has_how_it_works and shows_site_return(variant)):
+        failback = writer_of(variant.design).failback_after_loss(variant)
+        blocks.append(Paragraph(failback, label=msg("Failback."), name="failback", is_optional=table.cannot_fail_over))
+    blocks += planned_work(variant, table)
+    return Section(Chapter.OUTAGES.heading, tuple(blocks))
 
 
 def _opening(variant: Assessment, table: RequirementTable) -> Message:

@@ -17,7 +17,8 @@ from designer.editing.requirements.out_of_date import quoted_labels
 from designer.model.unknowns import DECIDE_FAILOVER
 from designer.planning.assumed_sizes import unknown_values
 from designer.report.evidence import Evidence
-from designer.report.sections.story.need import need_text
+from designer.report.sections.story.need import lacks_time_limit, need_text
+from designer.report.sections.story.questions import ClientQuestion, client_questions
 from designer.report.sections.story.recommendation import recommendation_headline
 
 
@@ -136,20 +137,27 @@ class ClientAdvice:
     def _advantage(self, targets: Message) -> Message | None:
         """Say that the variant is the only one, or the cheapest, that meets these targets; None if it is neither."""
         variants = [variant.assessment for variant in self.evidence.designs]
+        count = sum(not variant.design.is_today for variant in variants)
         if is_alone_in_meeting_targets(self.chosen, variants):
-            return msg("This is the only one of the designs compared that meets {targets}.", targets=targets)
-        if not is_least_costly(self.chosen, variants):
-            return None
-        labels = tuple(rival.design.label for rival in cheaper_without_support(self.chosen, variants))
-        if not labels:
             return msg(
-                "By our estimates, this is the least costly of the designs compared that meet {targets}.",
+                "We compared {count} designs, and this is the only one that meets {targets}.",
+                count=count,
                 targets=targets,
             )
+        if not is_least_costly(self.chosen, variants):
+            return None
+        cheapest = msg(
+            "We compared {count} designs. By our estimates, this is the cheapest one that meets {targets}.",
+            count=count,
+            targets=targets,
+        )
+        labels = tuple(rival.design.label for rival in cheaper_without_support(self.chosen, variants))
+        if not labels:
+            return cheapest
         return msg(
-            "By our estimates, this is the least costly of the supported designs compared that meet {targets}. "
-            "{labels} would cost less, but can be considered only if the server vendor confirms its support in "
-            "writing.",
+            "We compared {count} designs. By our estimates, this is the cheapest supported one that meets {targets}. "
+            "{labels} would cost less, but is an option only if the server vendor confirms its support in writing.",
+            count=count,
             targets=targets,
             labels=labels,
         )
@@ -157,6 +165,10 @@ class ClientAdvice:
     @cached_property
     def requirements(self) -> RequirementTable:
         return self.evidence.requirements
+
+    @property
+    def questions(self) -> list[ClientQuestion]:
+        return client_questions(self.evidence.assumptions, lacks_time_limit=lacks_time_limit(self.chosen.design))
 
     @property
     def _is_architects_choice(self) -> bool:
@@ -171,8 +183,10 @@ class ClientAdvice:
     def approval(self) -> Message:
         if not self.chosen.design.vms:
             return msg("None yet, since the design has no VMs.")
+        if self.requirements.open_points and self.evidence.assumptions:
+            return msg("Approve this design once the open points are settled and our questions are answered.")
         if self.requirements.open_points:
             return msg("Approve this design once the open points are settled.")
         if self.evidence.assumptions:
-            return msg("Approve this design once you have confirmed our assumptions.")
+            return msg("Approve this design once you have answered our questions.")
         return msg("Approve this design as the basis for the low-level design.")

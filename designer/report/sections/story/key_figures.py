@@ -73,8 +73,10 @@ def cost_figure(cost: StatedCost) -> HeadlineFigure:
     return HeadlineFigure(figure, meaning)
 
 
-def servers_figure(design: Design) -> HeadlineFigure:
+def servers_figure(design: Design, *, awaits_quotations: bool) -> HeadlineFigure:
     servers = msg_n("{n} server", "{n} servers", len(design.nodes))
+    if awaits_quotations:
+        return HeadlineFigure(servers, msg("the price will follow from the suppliers' quotations"))
     return HeadlineFigure(servers, msg("to run {vms}", vms=role_counts(design.vms, spelled_out=True)))
 
 
@@ -124,7 +126,7 @@ def scope_text(chosen: Assessment, *, with_means: bool = True) -> Message | None
             texts.append(msg("The figures are for {tiers}.", tiers=tuple(map(tier_text, figures.tiers))))
         texts += [
             _leading_tier_text(chosen, figures),
-            _means_text(figures, figures.recovery) if with_means else None,
+            _means_text(figures, figures.recovery, with_means=with_means),
             worst_event_sentence(figures.title) if figures.is_of_storage and figures.title else None,
             *(sentence_of(other.note) for other in figures.others),
             *_exceptions(chosen, figures.recovery),
@@ -210,7 +212,7 @@ def _leading_tier_text(chosen: Assessment, of_all: FailureFigures) -> Message | 
     return msg("For {tier} alone, the downtime is {time}.", tier=tier_text(name or ""), time=own.downtime)
 
 
-def _means_text(figures: FailureFigures, recovery: Recovery) -> Message | None:
+def _means_text(figures: FailureFigures, recovery: Recovery, *, with_means: bool) -> Message | None:
     if figures.stopped_without_quorum and recovery.others_manual_s:
         return msg(
             "The cluster loses quorum. An administrator restarts the VMs in {time}, but {stay_off}.",
@@ -220,7 +222,7 @@ def _means_text(figures: FailureFigures, recovery: Recovery) -> Message | None:
     if recovery.others_manual_s:
         time = estimate_text(recovery.others_manual_s)
         return msg("The remaining VMs stop too, and an administrator restarts them in {time}.", time=time)
-    if not 0 < recovery.time_s < inf:
+    if not with_means or not 0 < recovery.time_s < inf:
         return None
     if recovery.is_automatic:
         return msg("Recovery is automatic.")

@@ -25,29 +25,35 @@ def count_for_site_loss(design: Design) -> int:
 
 
 def need_text(design: Design) -> Message:
-    """Say which VMs must survive what, how soon they must run again, and how much data they may lose."""
-    case = needed_case(design)
-    tiers = {group.name: group.tier for group in tier_groups(design)} or {"": None}
-    names = [name for name in ranked_tiers(design) if name is not None] or list(tiers)
-    required = {name: targets for name in names if (targets := tier_targets(design, tiers[name], case))}
+    """Say which VMs must survive what, how soon they must run again, and how much data they may lose.
+
+    It leaves out what is only assumed, which the summary asks the client to confirm.
+    """
+    case, required = needed_case(design), _required_by_tier(design)
     if not design.vms or not required or (case is FailureCase.COMPONENT and is_plain_host(design)):
         return msg("The design must run {vms}.", vms=role_counts(design.vms, spelled_out=True))
 
-    targets = next(iter(required.values()))
+    first_name, targets = next(iter(required.items()))
     leading = tuple(tier_text(name) for name, of_tier in required.items() if of_tier == targets)
-    assumption = None
-    if is_automatic_recovery_assumed(design, tiers[next(iter(required))], case):
+    if is_automatic_recovery_assumed(design, design.cluster.requirements.tier_by_name.get(first_name), case):
         targets = replace(targets, is_automatic=False)
-        assumption = msg("We assume that recovery must be automatic.")
-        if len(leading) < len(required):
-            assumption = msg("For {tiers}, we assume that recovery must be automatic.", tiers=leading)
     if len(leading) == len(required):
-        recovery, loss = _recovery(targets), _accepted_loss(targets)
-    else:
-        recovery, loss = _recovery_of(leading, targets), _accepted_loss_of(leading, targets)
-    has_any_rto = any(of_tier.rto_s is not None for of_tier in required.values())
-    no_time = None if has_any_rto else msg("No recovery time has been agreed.")
-    return sentences(_survival(design), recovery, loss, assumption, no_time)
+        return sentences(_survival(design), _recovery(targets), _accepted_loss(targets))
+    return sentences(_survival(design), _recovery_of(leading, targets), _accepted_loss_of(leading, targets))
+
+
+def lacks_time_limit(design: Design) -> bool:
+    """Whether VMs must survive a failure, and nobody has said how soon they must run again."""
+    required = _required_by_tier(design)
+    return bool(required) and all(targets.rto_s is None for targets in required.values())
+
+
+def _required_by_tier(design: Design) -> dict[str, RecoveryTargets]:
+    """Return the targets for the :func:`needed_case` of each tier that has any, the most important first."""
+    case = needed_case(design)
+    tiers = {group.name: group.tier for group in tier_groups(design)} or {"": None}
+    names = [name for name in ranked_tiers(design) if name is not None] or list(tiers)
+    return {name: targets for name in names if (targets := tier_targets(design, tiers[name], case))}
 
 
 def _survival(design: Design) -> Message:

@@ -5,8 +5,6 @@ the design's errors.
 """
 
 from collections.abc import Iterator, Sequence
-from itertools import zip_longest
-from math import ceil
 
 from msgspec import Struct
 
@@ -17,21 +15,25 @@ from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow,
 from designer.assessment.requirement_table.table import OpenPoint, RequirementTable
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_full_stop, with_label, with_semicolons
-from designer.comparison.assumptions import Assumption
-from designer.comparison.summary.quotes import backup_advice
+from designer.base.texts import (
+    Message,
+    msg,
+    msg_n,
+    sentence_of,
+    sentences,
+    with_aside,
+    with_full_stop,
+    with_label,
+    with_semicolons,
+)
 from designer.model.tiers import tier_title
-from designer.report.content import Cell, Column, Look, Paragraph, Row, Table, Tone
+from designer.report.content import Cell, Column, Paragraph, Row, Table, Tone
 
 OPEN_POINTS = msg("Open points")
-ASSUMPTIONS_TO_CONFIRM = msg("Assumptions to confirm")
 _MOST_LINES, _MOST_RESULTS = 5, 3
 _MOST_LINES_IN_REVIEW = 7
 """A review's summary has no price and no decision, and so more room."""
 _COLUMNS = (Column(msg("Subject"), share=3), Column(msg("Result"), share=4), Column(msg("Action"), share=4))
-_ASSUMED_COLUMNS = (Column(msg("Subject")), Column(msg("We assumed")))
-_ROWS_FOR_BOTH_TABLES, _ROWS_PER_POINT_LINE = 9, 3
-"""The summary's room for open points and assumptions, in rows of one line. A point's result wraps."""
 _SELF_EXPLANATORY = frozenset({RowId.RUNNING, RowId.DATA_REDUCTION, RowId.VENDOR_SUPPORT})
 
 
@@ -74,7 +76,15 @@ def further_points_text(table: RequirementTable) -> Message | None:
     return msg_n("{n} more point is open.", "{n} more points are open.", len(further))
 
 
-def open_points_table(table: RequirementTable) -> Table:
+def open_points_block(table: RequirementTable) -> Table | Paragraph:
+    """Return the table of the leading points, or two sentences if it would have a single row."""
+    first, *others = all_points(table)
+    if not others and len(first.lines) == 1:
+        (line,) = first.lines
+        text = sentences(sentence_of(line.result), with_full_stop(first.action))
+        subject = with_aside(line.subject, line.label) if line.label else line.subject
+        return Paragraph(text, label=with_full_stop(subject), name="open-points")
+
     rows: list[Row] = []
     for point in leading_points(table):
         action = Cell(point.action)
@@ -95,26 +105,6 @@ def point_items(table: RequirementTable) -> tuple[Message, ...]:
     return (*items, further) if further else tuple(items)
 
 
-def assumptions_blocks(assumptions: Sequence[Assumption], table: RequirementTable) -> tuple[Paragraph | Table, ...]:
-    """Ask the client for the inputs that nobody has confirmed, in the room that the open points leave on the page.
-
-    With less room, the second half of the table stands beside the first. With hardly any, the list is a paragraph.
-    """
-    point_lines = sum(len(point.lines) for point in leading_points(table))
-    free_rows = _ROWS_FOR_BOTH_TABLES - _ROWS_PER_POINT_LINE * point_lines
-    if free_rows <= 0:
-        items = with_semicolons(*(with_label(assumption.title, assumption.value) for assumption in assumptions))
-        return (Paragraph(with_full_stop(items), label=with_full_stop(ASSUMPTIONS_TO_CONFIRM), name="assumed"),)
-
-    title = Paragraph("", Look.LEAD, label=ASSUMPTIONS_TO_CONFIRM, name="assumed-title")
-    pairs = [(Cell(assumption.title), Cell(assumption.value, strong=True)) for assumption in assumptions]
-    if len(pairs) <= free_rows:
-        return title, Table("", _ASSUMED_COLUMNS, tuple(pairs), name="assumed")
-    left_count = ceil(len(pairs) / 2)
-    halves = zip_longest(pairs[:left_count], pairs[left_count:], fillvalue=(Cell(""), Cell("")))
-    return title, Table("", 2 * _ASSUMED_COLUMNS, tuple(left + right for left, right in halves), name="assumed")
-
-
 def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Message | None]:
     """Yield a text for each row that warns of something, but is no open point."""
     rows = [row for row in table.rows if not row.is_open_point]
@@ -131,7 +121,7 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
             case RowId.WRITE_LATENCY, "slowed" if row.status is None:
                 yield msg("The distance between the sites slows every write, to {time}.", time=row.result)
             case RowId.RANSOMWARE, "restored" if row.action:
-                yield backup_advice(chosen)
+                yield sentences(msg("A restore after ransomware can be made faster."), with_full_stop(row.action))
             case RowId.PATCHING, "single":
                 yield maintenance_drawback(chosen.design)
             case RowId.PATCHING, "unprotected":

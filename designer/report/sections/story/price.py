@@ -6,6 +6,8 @@ from designer.report.evidence import Evidence
 from designer.report.sections.budget import cost_sentence
 from designer.report.stated_cost import CostForm, CostSum, StatedCost, stated_cost
 
+AWAITS_QUOTATIONS = msg("The price awaits the suppliers' quotations.")
+
 
 def price_sentence(evidence: Evidence) -> Message:
     cost = printed_price(evidence)
@@ -15,7 +17,7 @@ def price_sentence(evidence: Evidence) -> Message:
     if chosen_cost(evidence) is None and evidence.chosen.assessment.total.typed_amount:
         return msg("Some parts are priced; the total awaits the remaining quotations.")
     if cost is None:
-        return msg("The price awaits the suppliers' quotations.")
+        return AWAITS_QUOTATIONS
     if cost.is_budget or not cost.yearly.priced:
         return cost_sentence(cost)
     purchase = cost.purchase.text(cost.currency)

@@ -66,8 +66,8 @@ def test_each_witness_votes_in_its_own_cluster_and_fails_alone():
     keys = WITNESS, standby_key(WITNESS)
     failed = drawn(DESIGN, condition=DisplayState(health={keys[1]: Health.DOWN}))
 
-    assert words(drawn(DESIGN), *keys)[1::2] == ["disk · current vote 0", "disk · 1 vote"]
-    assert words(failed, *keys)[1::2] == ["disk · current vote 0", "disk · failed"]
+    assert words(drawn(DESIGN), *keys)[1::2] == ["disk · no vote now", "disk · 1 vote"]
+    assert words(failed, *keys)[1::2] == ["disk · no vote now", "disk · failed"]
     assert "one per cluster" in words(drawn(replicated(witness=WitnessPlace.CLOUD)))
 
 

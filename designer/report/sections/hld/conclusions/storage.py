@@ -1,21 +1,51 @@
-"""The sentence that opens the storage chapter: how the data is copied. What a failure costs is a requirement's row."""
+"""The paragraph that opens the storage chapter: how the data is copied. What a failure costs is a requirement's row."""
 
 from designer.assessment.assess import Assessment
+from designer.assessment.mechanisms import mirroring_kind
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
+from designer.infrastructure.storage.kind import StorageKind
+from designer.infrastructure.storage.kinds.active_active import ActiveActive
+from designer.infrastructure.storage.kinds.cluster_enabler import ClusterEnabler
+from designer.infrastructure.storage.kinds.pool import CampusPool
+from designer.infrastructure.storage.kinds.storage_replica import StorageReplica
+from designer.infrastructure.storage.kinds.stretched_pools import StretchedPools
 from designer.infrastructure.storage.racks import SiteText
 from designer.infrastructure.storage.selection import protected_volumes
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.array import ReplicationMode
 from designer.resilience.cluster.second_site import lacks_replication_path
 
+_SENT_BY_SERVERS = msg(
+    "Each volume is writable at one site at a time. The servers send its changes to the other site over the network, "
+    "so replication needs a running server at each site."
+)
+_PRINCIPLES: dict[type[StorageKind] | None, Message] = {
+    StorageReplica: _SENT_BY_SERVERS,
+    StretchedPools: _SENT_BY_SERVERS,
+    ActiveActive: msg(
+        "Both arrays present each volume as the same disk, so a VM changes site without a switch of its storage. If "
+        "the arrays lose contact, at most one goes on serving each volume."
+    ),
+    ClusterEnabler: msg(
+        "Each volume is writable on one array at a time. Before a VM starts at the other site, the Cluster Enabler has "
+        "the two arrays swap these roles."
+    ),
+    CampusPool: msg(
+        "Every server can use every volume, so a VM changes rack without a switch of its storage. The copies take at "
+        "least half of the drives' capacity."
+    ),
+}
+
 
 def storage_conclusion(assessment: Assessment) -> Message | None:
     """Return None where replication has no path, which has a warning of its own."""
     design = assessment.design
     if design.is_single_site:
-        return msg("All volumes are at one site.")
+        return msg(
+            "All volumes are at one site, and are not replicated. Only a backup can outlast the loss of that site."
+        )
     if lacks_replication_path(design):
         return None
     if any(row.kind == "unworkable" for row in judged_table(assessment).of(RowId.SITE)):
@@ -31,8 +61,10 @@ def storage_conclusion(assessment: Assessment) -> Message | None:
     if not protected:
         return msg("The storage is not replicated.")
     if any(lun.mode is ReplicationMode.ASYNC for lun in protected):
-        return msg("Asynchronous replication sends writes later, so a site failure loses the most recent ones.")
-    return SiteText(
+        mode = msg("Asynchronous replication sends writes later, so a site failure loses the most recent ones.")
+        return sentences(mode, _PRINCIPLES.get(mirroring_kind(design)))
+    synchronous = SiteText(
         msg("Replication is synchronous: a write to a mirrored volume is confirmed once both sites have it."),
         msg("Replication is synchronous: a write to a mirrored volume is confirmed once both racks have it."),
-    ).in_document(design)
+    )
+    return sentences(synchronous.in_document(design), _PRINCIPLES.get(mirroring_kind(design)))

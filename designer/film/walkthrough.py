@@ -1,0 +1,76 @@
+"""The runs that show how a design works: a server fails, and a site is lost and returns."""
+
+from msgspec import Struct
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect
+from designer.assessment.effects import FailureKind
+from designer.assessment.event_result import failure_result
+from designer.assessment.main_failures import presented_failure
+from designer.assessment.requirement_table.row import RowId
+from designer.assessment.requirement_table.table import judged_table
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.simulation import Simulation
+from designer.film.next_action import next_action
+from designer.film.replay import replay, replayed_simulation
+from designer.model.scenario import Action, ActionKind, Scenario
+
+_RESTORING_REPLICATION = frozenset({ActionKind.REPAIR, ActionKind.REVERSE})
+
+
+class PlayedFailure(Struct, frozen=True):
+    """A failure, and its run until the VMs have been recovered as far as they can be without a repair.
+
+    ``repaired`` continues that run until the second copy is current again. The VMs have not been moved back.
+    """
+
+    effect: Effect
+    recovered: Timeline
+    repaired: Timeline | None = None
+
+
+def play_server_failure(variant: Assessment) -> PlayedFailure | None:
+    """Play the failure that the table of requirements has for a server; None if that has no result."""
+    row = judged_table(variant).overall(RowId.SERVER)
+    if row is None or row.figures is None or row.figures.recovery is None:
+        return None
+    effect = next(effect for effect in variant.singles.of() if effect.event == row.figures.event)
+    return PlayedFailure(effect, replay(variant.design, failure_result(variant.design, effect)))
+
+
+def explained_site_loss(variant: Assessment) -> Effect | None:
+    """Return the loss of a site that hurts most; None for one site, and where the failover cannot work."""
+    presented = presented_failure(variant)
+    if presented is None or variant.design.is_single_site:
+        return None
+    losses = variant.singles.of(FailureKind.SITE)
+    return presented if presented in losses else variant.singles.worst(FailureKind.SITE)
+
+
+def shows_site_return(variant: Assessment) -> bool:
+    """Whether VMs leave the lost site, so that there is a way back to show."""
+    loss = explained_site_loss(variant)
+    return loss is not None and bool(loss.moved_count or loss.waiting_count)
+
+
+def play_site_loss(variant: Assessment) -> PlayedFailure | None:
+    effect = explained_site_loss(variant)
+    if effect is None:
+        return None
+    simulation = replayed_simulation(variant.design, failure_result(variant.design, effect))
+    recovered = simulation.timeline()
+    if not shows_site_return(variant):
+        return PlayedFailure(effect, recovered)
+    simulation.play(Action(kind=ActionKind.REPAIR, target=effect.event))
+    return PlayedFailure(effect, recovered, _with_replication_restored(simulation))
+
+
+def _with_replication_restored(simulation: Simulation) -> Timeline:
+    """Take the administrator's next actions for as long as they only restore the second copy."""
+    while True:
+        timeline = simulation.timeline()
+        played = Scenario(id="walkthrough", name="walkthrough", sequence=simulation.actions)
+        following = next_action(simulation.design, played, timeline)
+        if following is None or any(action.kind not in _RESTORING_REPLICATION for action in following.actions):
+            return timeline
+        simulation.play(*following.actions)
