@@ -15,7 +15,7 @@ from designer.film.next_action import next_action
 from designer.film.replay import replay, replayed_simulation
 from designer.model.scenario import Action, ActionKind, Scenario
 
-_RESTORING_REPLICATION = frozenset({ActionKind.REPAIR, ActionKind.REVERSE})
+_RESTORING_REPLICATION = frozenset({ActionKind.REPAIR, ActionKind.CLEAR_QUARANTINE, ActionKind.REVERSE})
 
 
 class PlayedFailure(Struct, frozen=True):

@@ -8,12 +8,16 @@ from designer.assessment.mechanisms import Copying, ServerRecovery, SiteQuorum
 from designer.base.texts import sentences_in
 from designer.film.walkthrough import play_server_failure, play_site_loss
 from designer.model.scenario import ActionKind
+from designer.model.storage.catalogue import CHOICES
 from designer.report.sections.story import explanations
-from tests.support.ledger.designs import NAMES, design_named
-from tests.support.mixed_projects import FURTHER_PRODUCTS, SEEDS, mixed_project
+from tests.support.ledger.designs import NAMES, design_named, stretched
+from tests.support.operated_designs import operated_design
 from tests.support.operating import played
+from tests.support.two_cluster_runs import two_clusters
+from tests.support.unstretched import single_site
 
 pytestmark = [pytest.mark.slow, pytest.mark.every_case]
+SEEDS = [pytest.param(seed, marks=() if seed < 12 else pytest.mark.release) for seed in range(120)]
 
 
 @pytest.mark.parametrize("name", NAMES)
@@ -21,15 +25,15 @@ def test_the_explanations_of_unusual_designs_hold(name):
     check(design_named(name))
 
 
+@pytest.mark.parametrize("product", CHOICES, ids=lambda product: product.id)
+def test_the_explanations_of_every_product_hold(product):
+    check(single_site(3, vms=4) if product.is_for_one_site else stretched(product.id, 2, 2))
+
+
 @pytest.mark.parametrize("seed", SEEDS)
-def test_the_explanations_of_seeded_projects_hold(seed):
-    check(mixed_project(seed).designs[0])
-
-
-@pytest.mark.parametrize(("seed", "products"), list(enumerate(FURTHER_PRODUCTS)))
-def test_the_explanations_of_the_other_products_hold(seed, products):
-    for design in mixed_project(seed, products).designs:
-        check(design)
+@pytest.mark.parametrize("generate", [operated_design, two_clusters])
+def test_the_explanations_of_seeded_designs_hold(generate, seed):
+    check(generate(seed))
 
 
 def check(design):

@@ -308,18 +308,12 @@ def three_variants() -> Project:
     project = made.project(
         "two-plus-one",
         (
-            "Two nodes in Praha, one of them without a vote, and one in Kolín.",
-            "Dva nody v Praze, z toho jeden bez hlasu, a jeden v Kolíně.",
+            "One node in Praha has no vote.",
+            "Jeden nod v Praze nemá hlas.",
         ),
         (
-            (
-                "1+1 cannot restart a VM at its own site, and no target needs the fourth server of 2+2. "
-                "With three votes, the failover to Kolín would be manual."
-            ),
-            (
-                "1+1 nedokáže restartovat VM v její lokalitě a čtvrtý server varianty 2+2 žádný cíl nevyžaduje. "
-                "Se třemi hlasy by byl failover do Kolína ruční."
-            ),
+            "With three votes, the failover to Kolín would be manual.",
+            "Se třemi hlasy by byl failover do Kolína ruční.",
         ),
     )
     designs = tuple(sorted(project.designs, key=lambda design: design.label))
@@ -430,10 +424,10 @@ def active_active() -> Project:
     )
     project = made.project(
         "three-plus-three",
-        ("Three nodes at each site.", "Tři nody v každé lokalitě."),
+        ("Active-active arrays.", "Pole v režimu active-active."),
         (
-            "3+3 meets the same targets as 2+2 for slightly less. 4+2 needs forced quorum if the primary site fails.",
-            "3+3 splní stejné cíle jako 2+2 o něco levněji. 4+2 po ztrátě primární lokality vyžaduje vynucené quorum.",
+            "A VM changes site without a switch of its storage, and the loss of one array restarts no VM.",
+            "VM mění lokalitu bez přepnutí úložiště a ztráta jednoho pole žádný VM nerestartuje.",
         ),
     )
     designs = tuple(sorted(project.designs, key=lambda design: design.label))
@@ -545,10 +539,10 @@ def stretch_or_replicate() -> Project:
     )
     project = made.project(
         replica,
-        ("Two clusters with Hyper-V Replica.", "Dva clustery s Hyper-V Replica."),
+        ("No replicas of the Test VMs.", "Testovací VM nemají repliky."),
         (
-            "They meet the targets for less than a stretched cluster. One site cannot meet them.",
-            "Splní cíle levněji než roztažený cluster. Jedna lokalita je splnit nemůže.",
+            "They can wait for a restore, which keeps the standby cluster small.",
+            "Mohou počkat na obnovu ze zálohy, a záložní cluster tak zůstane malý.",
         ),
     )
     designs = distinguished(sorted(project.designs, key=lambda design: -len(design.nodes)), ENGLISH_NAMES)

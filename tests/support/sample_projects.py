@@ -376,8 +376,8 @@ def _article_registers() -> tuple[RegisterEntry, ...]:
         _entry(
             "dec-01",
             RegisterKind.DECISION,
-            "Two nodes at the primary site and one at the secondary.",
-            reason="A node failure is handled within the site; the third node only bridges a site failure.",
+            "Arrays with a Cluster Enabler.",
+            reason="It reverses the replication, so that a running VM can move to the other site.",
             status="accepted",
         ),
         _entry(

@@ -121,12 +121,12 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
             "Cluster Enabler pro tato pole se prodává pod názvem MirrorView/CE.",
         ),
         (
-            "Two nodes at the primary site and one at the secondary.",
-            "Dva nody v primární lokalitě a jeden v sekundární.",
+            "Arrays with a Cluster Enabler.",
+            "Disková pole s nástrojem Cluster Enabler.",
         ),
         (
-            "A node failure is handled within the site; the third node only bridges a site failure.",
-            "Za porouchaný server zaskočí jeho soused; třetí jen překlene ztrátu lokality.",
+            "It reverses the replication, so that a running VM can move to the other site.",
+            "Obrací směr replikace, takže se běžící VM může přesunout do druhé lokality.",
         ),
         ("accepted", "přijato"),
         ("Dynamic Memory on all virtual machines.", "Dynamic Memory na všech virtuálních počítačích."),

@@ -24,7 +24,7 @@ from tests.support.two_cluster_runs import two_clusters
 from tests.support.unstretched import single_site
 
 
-def _stretched(product_id: str, primary: int, secondary: int, witness: str = "third", **options) -> Design:
+def stretched(product_id: str, primary: int, secondary: int, witness: str = "third", **options) -> Design:
     storage = usual_choice(product_named(product_id), primary, secondary)
     blueprint = Blueprint(primary, secondary, WitnessPlace(witness), vms=4, era=Era.W2025, storage=storage, **options)
     return built(advised(blueprint))
@@ -66,32 +66,32 @@ def _with_service(design: Design) -> Design:
 
 
 _NAMED = {
-    "active-active": lambda: _stretched("active-active", 2, 2),
-    "storage-replica": lambda: _stretched("storage-replica", 2, 2, spread=True),
-    "hyper-v-replica": lambda: _stretched("hyper-v-replica", 2, 2),
+    "active-active": lambda: stretched("active-active", 2, 2),
+    "storage-replica": lambda: stretched("storage-replica", 2, 2, spread=True),
+    "hyper-v-replica": lambda: stretched("hyper-v-replica", 2, 2),
     "article": lambda: _sample("article", "two-plus-one"),
-    "s2d-campus": lambda: _stretched("s2d-campus", 2, 2, "cloud", spread=True),
+    "s2d-campus": lambda: stretched("s2d-campus", 2, 2, "cloud", spread=True),
     "san": lambda: with_policy(single_site(3, vms=4)),
     "single-host": lambda: with_policy(single_site(1, vms=2), immutable_days=0),
-    "storage-replica-1+1": lambda: _stretched("storage-replica", 1, 1),
-    "storage-replica-async": lambda: _asynchronous(_stretched("storage-replica", 2, 1)),
-    "srdf": lambda: with_policy(_stretched("srdf-ce", 2, 2, spread=True)),
+    "storage-replica-1+1": lambda: stretched("storage-replica", 1, 1),
+    "storage-replica-async": lambda: _asynchronous(stretched("storage-replica", 2, 1)),
+    "srdf": lambda: with_policy(stretched("srdf-ce", 2, 2, spread=True)),
     "srdf-async": lambda: _asynchronous(built(Blueprint(2, 2, WitnessPlace.THIRD, vms=3))),
     "disk-witness": lambda: built(Blueprint(1, 1, WitnessPlace.DISK, vms=3)),
-    "hosted-witness": lambda: _with_hosted_witness(_stretched("activecluster", 2, 1, "secondary")),
-    "s2d-stretch": lambda: with_policy(_stretched("s2d-stretch", 2, 2)),
-    "backup-tier": lambda: with_policy(_with_backup_tier(_stretched("hyper-v-replica", 2, 1))),
-    "small-backup-tier": lambda: _with_backup_tier(_stretched("storage-replica", 2, 1, secondary_memory_mib=16_384)),
+    "hosted-witness": lambda: _with_hosted_witness(stretched("activecluster", 2, 1, "secondary")),
+    "s2d-stretch": lambda: with_policy(stretched("s2d-stretch", 2, 2)),
+    "backup-tier": lambda: with_policy(_with_backup_tier(stretched("hyper-v-replica", 2, 1))),
+    "small-backup-tier": lambda: _with_backup_tier(stretched("storage-replica", 2, 1, secondary_memory_mib=16_384)),
     "role": lambda: with_role(built(Blueprint(2, 2, WitnessPlace.THIRD, vms=3))),
-    "service": lambda: _with_service(_stretched("peer-persistence", 1, 1, "primary", spread=True)),
-    "shaky": lambda: with_settings(_stretched("s2d-campus", 1, 1), "resiliency", quarantine_threshold=1),
-    "crowded": lambda: _with_priorities(_stretched("active-active", 1, 1, spread=True, node_memory_mib=16_384)),
+    "service": lambda: _with_service(stretched("peer-persistence", 1, 1, "primary", spread=True)),
+    "shaky": lambda: with_settings(stretched("s2d-campus", 1, 1), "resiliency", quarantine_threshold=1),
+    "crowded": lambda: _with_priorities(stretched("active-active", 1, 1, spread=True, node_memory_mib=16_384)),
     "slow-arbitration": lambda: with_settings(
-        _stretched("vplex-metro", 1, 1, spread=True), "timings", io_pause_ms=70_000
+        stretched("vplex-metro", 1, 1, spread=True), "timings", io_pause_ms=70_000
     ),
-    "separate-networks": lambda: with_policy(_stretched("activecluster", 2, 2, network=NetworkLayout.SEPARATE_ALL)),
+    "separate-networks": lambda: with_policy(stretched("activecluster", 2, 2, network=NetworkLayout.SEPARATE_ALL)),
     "small-survivor": lambda: _sample("small-survivor", "static-memory"),
-    "restored-tier": lambda: _with_room_for_restore(_stretched("hyper-v-replica", 2, 2)),
+    "restored-tier": lambda: _with_room_for_restore(stretched("hyper-v-replica", 2, 2)),
     "iscsi": lambda: _sample("three-variants", "two-plus-one"),
 }
 NAMES = tuple(_NAMED)
