@@ -15,7 +15,7 @@ from designer.film.next_action import next_action
 from designer.film.replay import replay, replayed_simulation
 from designer.model.scenario import Action, ActionKind, Scenario
 
-_RESTORING_REPLICATION = frozenset({ActionKind.REPAIR, ActionKind.CLEAR_QUARANTINE, ActionKind.REVERSE})
+_BEFORE_FAILBACK = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.CLEAR_QUARANTINE, ActionKind.REVERSE})
 
 
 class PlayedFailure(Struct, frozen=True):
@@ -66,11 +66,11 @@ def play_site_loss(variant: Assessment) -> PlayedFailure | None:
 
 
 def _with_replication_restored(simulation: Simulation) -> Timeline:
-    """Take the administrator's next actions for as long as they only restore the second copy."""
+    """Take the administrator's next actions for as long as they only restore the equipment and the second copy."""
     while True:
         timeline = simulation.timeline()
         played = Scenario(id="walkthrough", name="walkthrough", sequence=simulation.actions)
         following = next_action(simulation.design, played, timeline)
-        if following is None or any(action.kind not in _RESTORING_REPLICATION for action in following.actions):
+        if following is None or any(action.kind not in _BEFORE_FAILBACK for action in following.actions):
             return timeline
         simulation.play(*following.actions)

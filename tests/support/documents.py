@@ -9,6 +9,7 @@ from designer.report.content import Section, texts_in
 from designer.report.evidence import evidence_for
 from designer.report.outline import printed_chapters
 from designer.report.profile import Profile
+from designer.report.sections.registers import registers_section
 from designer.report.subject import find_subject
 from designer.report.typesetting.pdf import typeset
 
@@ -43,3 +44,8 @@ def texts_of(document):
 
 def pdf(document, translator, ruler, *, reproducible=False, progress=None):
     return typeset(document, translator, ruler, reproducible=reproducible, progress=progress).data
+
+
+def registers_beside(evidence, *chapters):
+    """Return the low-level design's chapter on requirements, in a document that has these other chapters."""
+    return registers_section(evidence, Profile.LLD, chapters)

@@ -571,7 +571,7 @@ def _default_reason_is_true(facts):
         if len(facts.tables) < 2 or not _meets_every_target(facts, label):
             yield f"{label} has no rival, or misses a target: {reason}"
         rivals = [other for other, rival in facts.variants.items() if other != label and can_be_ranked(rival)]
-        if any(_meets_every_target(facts, other) for other in rivals) != ("least costly" in reason):
+        if any(_meets_every_target(facts, other) for other in rivals) != ("cheapest" in reason):
             yield f"{label} is wrong about how many designs meet every target: {reason}"
         cost = facts.variants[label].total.amount
         for other, rival in facts.variants.items():
@@ -579,7 +579,7 @@ def _default_reason_is_true(facts):
                 yield f"{other} costs less than {label}, and meets every target: {reason}"
 
     has_default_reason = facts.reasons[facts.chosen] and not facts.project.recommendation_reason
-    reason = re.compile("least costly|only one of the designs")
+    reason = re.compile("is the cheapest|is the only one that meets")
     claiming = {statement.output for statement in facts.for_client() if reason.search(statement.text)}
     if claiming != ({DOCUMENT, SLIDES} if has_default_reason else set()):
         yield f"{claiming} give the default reason"

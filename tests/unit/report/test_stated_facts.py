@@ -7,11 +7,12 @@ from designer.assessment.targets import capacity_checks
 from designer.editing.requirements.imported_texts import is_source
 from designer.importing.formats import FORMATS
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.report.chapter import Chapter
 from designer.report.content import Section
 from designer.report.sections.hld.servers import servers_section, workload_table
-from designer.report.sections.registers import registers_section
 from designer.report.stated_facts import printed_entries, stated_facts
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.documents import registers_beside
 from tests.support.old_files import with_sentences
 from tests.support.plain_texts import plain
 from tests.support.shipped import gathered
@@ -85,7 +86,7 @@ def test_the_assumptions_say_that_no_growth_is_planned():
 
 @pytest.mark.every_case
 def test_the_documents_note_the_growth_under_the_targets():
-    _, facts, *_ = registers_section(gathered("rolling-disaster")).blocks
+    _, facts, *_ = registers_beside(gathered("rolling-disaster"), Chapter.SUMMARY, Chapter.TESTS).blocks
 
     assert plain(facts.text).startswith("Growth: 20 %.")
 

@@ -52,7 +52,8 @@ def how_it_works_chapter(evidence: Evidence) -> Section | None:
     if site_loss := play_site_loss(variant.assessment):
         moments.append(_site_is_lost(variant, site_loss))
         moments += _site_returns(variant, site_loss)
-    return Section(Chapter.HOW_IT_WORKS.heading, tuple(moments))
+    opening = msg("The pictures follow the design from a normal day through its main failures, one at a time.")
+    return Section(Chapter.HOW_IT_WORKS.heading, (Paragraph(opening, name="introduction"), *moments))
 
 
 def _every_day(variant: AnalysedDesign, state: ClusterState) -> Section:

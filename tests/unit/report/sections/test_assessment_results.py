@@ -7,14 +7,14 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.policy import Targets
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, build
+from designer.report.chapter import Chapter
 from designer.report.content import Block, Table, walk
 from designer.report.evidence import Evidence
 from designer.report.sections.failures import failures_section
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.outages import outages_chapter
-from designer.report.sections.registers import registers_section
 from tests.support.designs import changed_all
-from tests.support.documents import gather, summary_section
+from tests.support.documents import gather, registers_beside, summary_section
 from tests.support.evidence import evidence_of
 from tests.support.networked import sample_on_one_lan
 from tests.support.plain_texts import plain, text_of
@@ -38,7 +38,7 @@ def replica() -> Evidence:
 
 @pytest.mark.every_case
 def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidence):
-    targets, *_ = registers_section(replica).blocks
+    targets, *_ = registers_beside(replica, Chapter.SUMMARY, Chapter.TESTS).blocks
     (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "A link, switch or witness fails")
     (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
     (test,) = (test for test in replica.chosen.planned_tests if test.event == "link:link-lan")
@@ -60,7 +60,7 @@ def test_the_split_brain_of_storage_replica_is_admitted(replica: Evidence):
 
 @pytest.mark.every_case
 def test_the_architects_risks_are_printed_and_displace_none_of_the_summary(replica: Evidence):
-    assert "The servers arrive late." in text_of(registers_section(replica))
+    assert "The servers arrive late." in text_of(registers_beside(replica, Chapter.SUMMARY, Chapter.TESTS))
     assert "The LAN link fails" in text_of(summary_section(replica))
 
 

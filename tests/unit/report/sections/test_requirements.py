@@ -9,12 +9,12 @@ from designer.model.policy import Targets
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterKind
 from designer.planning.blueprint import Blueprint, build
+from designer.report.chapter import Chapter
 from designer.report.content import Table, walk
 from designer.report.placeholders import placeholders_in
 from designer.report.profile import Profile, number_for
 from designer.report.sections.failures import failures_section
-from designer.report.sections.registers import registers_section
-from tests.support.documents import gather
+from tests.support.documents import gather, registers_beside
 from tests.support.plain_texts import cells_of, plain
 
 
@@ -26,7 +26,11 @@ def gathered(targets):
 
 
 def tables(targets):
-    return [block for block in registers_section(gathered(targets)).blocks if isinstance(block, Table)]
+    return [
+        block
+        for block in registers_beside(gathered(targets), Chapter.SUMMARY, Chapter.TESTS).blocks
+        if isinstance(block, Table)
+    ]
 
 
 @pytest.mark.slow
@@ -46,7 +50,7 @@ def test_the_table_has_every_action_that_no_summary_lists():
     actions = [plain(point.action) for point in evidence.requirements.open_points]
 
     def listed(*, has_summary):
-        table, *_ = registers_section(evidence, has_summary=has_summary).blocks
+        table, *_ = registers_beside(evidence, Chapter.TESTS, *[Chapter.SUMMARY] * has_summary).blocks
         return [action for action in actions if any(action in cells_of(row)[-1] for row in table.rows)]
 
     assert 0 < len(actions) <= 5

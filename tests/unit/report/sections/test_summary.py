@@ -20,10 +20,9 @@ from designer.report.document import report
 from designer.report.profile import Profile
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.outages import outages_chapter
-from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
 from tests.support.designs import with_settings
-from tests.support.documents import assemble, gather, summary_section
+from tests.support.documents import assemble, gather, registers_beside, summary_section
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import pdf_pages, plain, text_of
 from tests.support.prices import prices_for
@@ -55,7 +54,7 @@ def test_the_article_has_its_reason_then_its_downtime_and_then_its_open_point():
     text = text_of(summary_section(evidence))
     ((tone, _, result, action),) = open_points(evidence)
 
-    assert text.index("(variant 2+1)") < text.index("least costly") < text.index("62 min") < text.index("Open points")
+    assert text.index("(variant 2+1)") < text.index("cheapest") < text.index("62 min") < text.index("Open points")
     assert (tone, "SRDF/CE" in result, "MirrorView/CE" in action) == (Tone.BAD, True, True)
     assert "the primary site is lost while replication is down" in text.lower()
 
@@ -116,7 +115,7 @@ def test_a_windows_version_without_support_is_named(era, year):
 @pytest.mark.slow
 @pytest.mark.every_case
 @pytest.mark.parametrize(
-    ("starred", "own", "expected"), [(0, "", "least costly"), (0, "Ours.", "Ours."), (1, "Ours.", "Ours."), (1, "", "")]
+    ("starred", "own", "expected"), [(0, "", "cheapest"), (0, "Ours.", "Ours."), (1, "Ours.", "Ours."), (1, "", "")]
 )
 def test_the_reason_is_the_architects_or_else_the_low_cost_if_that_is_true(starred, own, expected):
     designs = [build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 4)]
@@ -136,7 +135,7 @@ def test_the_only_design_that_meets_every_target_is_not_called_the_least_costly(
 
     summary = text_of(summary_section(of(*designs, recommended="two-plus-two")))
 
-    assert "the only one of the designs compared that meets every target" in summary
+    assert "the only one that meets every target" in summary
 
 
 @pytest.mark.every_case
@@ -174,7 +173,7 @@ def test_an_open_error_is_in_the_summary():
 @pytest.mark.parametrize(("percent", "status"), [(99.0, "met"), (100.0, "missed")])
 def test_availability_is_judged_against_its_target(percent, status):
     evidence = of(with_settings(SMALL, "targets", availability_percent=percent))
-    targets, *_ = tables(registers_section(evidence))
+    targets, *_ = tables(registers_beside(evidence, Chapter.SUMMARY, Chapter.TESTS))
 
     assert [row[-1] for row in targets if row[0] == "Availability"] == [status]
     assert ("Availability" in [line[1] for line in open_points(evidence)]) == (percent == 100)

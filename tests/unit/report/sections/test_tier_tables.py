@@ -4,11 +4,11 @@ from functools import cache
 
 import pytest
 
+from designer.report.chapter import Chapter
 from designer.report.office.worksheets import worksheets
-from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
 from designer.report.sections.tier_texts import tier_members
-from tests.support.documents import summary_section
+from tests.support.documents import registers_beside, summary_section
 from tests.support.evidence import evidence_of
 from tests.support.plain_texts import cells_of, prose_of
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
@@ -24,7 +24,7 @@ def evidence():
 @pytest.mark.every_case
 def test_one_table_judges_the_tiers():
     """The decision alone takes 30 min, and replication is asynchronous."""
-    table, members, *_ = registers_section(evidence(), with_tests=False).blocks
+    table, members, *_ = registers_beside(evidence(), Chapter.SUMMARY).blocks
     statuses = {title.split(": ")[1]: status for title, *_, status in map(cells_of, table.rows) if "lost: " in title}
 
     assert statuses == {"ERP": "missed", "Standard": "met", "Test": ""}

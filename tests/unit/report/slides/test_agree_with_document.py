@@ -259,7 +259,7 @@ def test_bill_compare_and_slides_give_one_sum(data):
 def test_the_decision_gives_the_reason_the_price_and_the_equipment_in_large_type():
     reason, price, equipment, *_ = slides_of("active-active")[SlideTopic.DECISION].parts
 
-    assert "meet every target" in plain(reason.paragraphs[0].text)
+    assert "meets every target" in plain(reason.paragraphs[0].text)
     assert re.fullmatch(r"[\d,]+ EUR", plain(price.paragraphs[0].text))
     assert plain(equipment.paragraphs[1].text) == "6 servers (48 cores and 768 GiB each)"
     assert min(line.size for line in equipment.paragraphs if line.has_bullet) >= 18

@@ -43,9 +43,7 @@ def storage_conclusion(assessment: Assessment) -> Message | None:
     """Return None where replication has no path, which has a warning of its own."""
     design = assessment.design
     if design.is_single_site:
-        return msg(
-            "All volumes are at one site, and are not replicated. Only a backup can outlast the loss of that site."
-        )
+        return msg("All volumes are at one site, so only a backup that is kept elsewhere can outlast its loss.")
     if lacks_replication_path(design):
         return None
     if any(row.kind == "unworkable" for row in judged_table(assessment).of(RowId.SITE)):

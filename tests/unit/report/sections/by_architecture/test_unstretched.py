@@ -106,7 +106,7 @@ def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
     opening = chapter("3+2", Profile.HLD, Chapter.SUMMARY).partition("Variant")[0]
 
     assert "3 servers at the primary site and 2 on standby" in opening
-    assert "needs an administrator" in opening
+    assert "an administrator starts the copies" in opening
     # 30 min to decide, 4 × 10 s to fail over, 1 min to boot and 5 min for the addresses
     assert "37 min" in opening
     assert re.search(r"5(\.\d)? min\sof data can be lost", opening)

@@ -21,13 +21,13 @@ from designer.planning.generate import generate
 from designer.report.content import Section
 from designer.report.sections.failures import failure_list, recovery_section
 from designer.report.sections.hld.backup import backup_chapter
-from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.hld.servers import workload_table
+from designer.report.sections.story.decisions import design_decisions
 from designer.report.sections.story.risks import warnings_text
 from tests.support.designs import changed_all, with_settings
 from tests.support.evidence import evidence_of
-from tests.support.plain_texts import text_of
+from tests.support.plain_texts import plain, text_of
 from tests.support.shipped import article_with_open_error
 from tests.support.storage_designs import on_storage
 from tests.support.storage_findings import on
@@ -61,9 +61,10 @@ def test_memory_that_only_a_restart_on_site_needs_is_not_put_down_to_a_lost_site
     memory = type(design.vms[0].memory)(startup_mib=48 * 1024)
     design = generate(changed_all(design, "vms", memory=memory, vcpus=8))
 
-    text = str(servers_conclusion(Assessment(design))).replace("\u00a0", " ")
+    size = next(decision for decision in design_decisions(evidence_of(design)) if decision.key == "size")
 
-    assert "768 GiB instead of 384 GiB" in text
+    assert "768 GiB" in plain(size.choice)
+    assert plain(size.grounds[0].instead_of).startswith("384 GiB")
 
 
 def test_at_one_site_every_tier_has_about_the_same_downtime():

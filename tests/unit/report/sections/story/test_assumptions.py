@@ -12,11 +12,10 @@ from tests.support.plain_texts import plain, prose_of
 
 
 def assumed_values(evidence):
-    """Return what the summary's table assumes, by subject. A row may have two of them."""
+    """Return what the summary's table assumes, by question."""
     (table,) = (block for block in summary_section(evidence).blocks if block.name == "summary/assumed")
     assert isinstance(table, Table)
-    cells = [plain(cell) for row in table.rows for cell in row]
-    return dict(zip(cells[::2], cells[1::2], strict=True))
+    return {plain(question): plain(assumed) for question, assumed in table.rows}
 
 
 @pytest.mark.every_case
@@ -26,9 +25,10 @@ def test_the_summary_and_the_last_slide_ask_for_the_third_site_the_backup_and_th
     values = assumed_values(evidence)
     slide = build_deck(evidence).slides[-1]
 
-    assert values["A third site for the witness"] == "available"
-    assert values["Backup"] == "not part of this design"
-    assert "MiB/s" in values["How much the VMs write"]
+    assert values["Can a third site host the witness?"].startswith("Yes")
+    assert "out of scope" in values["Do you have a backup?"]
+    assert "MiB/s" in values["How much do the VMs write?"]
+    assert all(any(plain(asked.statement) in value for value in values.values()) for asked in evidence.assumptions)
     bullets = [plain(line.text) for part in slide.parts if isinstance(part, SlideTextBox) for line in part.paragraphs]
     assert "Backup: not part of this design" in bullets
     assert not slide.is_overfull
@@ -38,8 +38,8 @@ def test_the_summary_and_the_last_slide_ask_for_the_third_site_the_backup_and_th
 def test_the_question_of_the_witness_is_asked_once():
     evidence = evidence_of(build(Blueprint(2, 1, vms=2)))
 
-    points, _, assumed = prose_of(summary_section(evidence)).partition("Assumptions to confirm")
+    points, _, assumed = prose_of(summary_section(evidence)).partition("Please confirm")
 
     assert "witness at a third site" in points.partition("Open points")[2]
-    assert "Backup" in assumed
+    assert "backup" in assumed
     assert "witness" not in assumed

@@ -69,7 +69,7 @@ def test_without_a_price_the_servers_lead_and_the_votes_are_mentioned():
     summary = summary_of(writer_with("three-variants"))
 
     assert cards(summary) == [
-        "3 servers to run 10 virtual machines",
+        "3 servers the price will follow from the suppliers' quotations",
         "2.7 min of downtime if a site is lost",
         "No data lost if a site is lost",
     ]
@@ -107,7 +107,7 @@ def test_a_price_that_is_hidden_or_retyped_does_not_come_back_in_a_card(own):
     summary = summary_of(reworded(PRICED, {"price": own}))
 
     assert cards(summary)[0] == "5 servers to run 120 virtual machines"
-    assert [is_card(block) for block in summary.blocks[3:7]] == [True, True, True, False]
+    assert [is_card(block) for block in summary.blocks[4:8]] == [True, True, True, False]
     assert "EUR" not in prose_of(summary)
     assert own in prose_of(summary)
 
@@ -170,5 +170,5 @@ def test_a_hidden_table_of_open_points_takes_its_title_along():
 
 
 def test_a_hidden_table_of_assumptions_takes_its_title_along():
-    assert "Assumptions to confirm" in prose_of(summary_of(reworded("small-survivor", {"open-points": ""})))
-    assert "Assumptions to confirm" not in prose_of(summary_of(reworded("small-survivor", {"assumed": ""})))
+    assert "Please confirm" in prose_of(summary_of(reworded("small-survivor", {"open-points": ""})))
+    assert "Please confirm" not in prose_of(summary_of(reworded("small-survivor", {"assumed": ""})))

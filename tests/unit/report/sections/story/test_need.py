@@ -3,7 +3,7 @@
 import pytest
 
 from designer.model.requirements import Tier, TierTargets
-from designer.report.sections.story.need import need_text
+from designer.report.sections.story.need import lacks_time_limit
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.estates import estate
 
@@ -14,7 +14,4 @@ def test_no_recovery_time_is_said_to_be_agreed_only_if_no_tier_has_one(silver_rt
     design = with_settings(estate("storage-replica", (2, 2), 4), "requirements", tiers=tiers)
     design = changed(changed_all(design, "vms", tier="Silver"), "vms", "vm-01", tier="Gold")
 
-    text = str(need_text(design))
-
-    assert "For Gold," in text
-    assert ("No recovery time has been agreed." in text) is is_said
+    assert lacks_time_limit(design) is is_said

@@ -3,10 +3,11 @@
 import pytest
 
 from designer.assessment.assess import Assessment
+from designer.report.chapter import Chapter
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.conclusions.storage import storage_conclusion
-from designer.report.sections.registers import registers_section
 from tests.support.designs import with_settings
+from tests.support.documents import registers_beside
 from tests.support.plain_texts import plain, text_of
 from tests.support.shipped import gathered
 from tests.support.unstretched import replicated, single_site
@@ -50,6 +51,6 @@ def test_a_mirror_that_the_link_cannot_carry_is_not_said_to_confirm_writes():
 def test_tests_are_cited_only_beside_the_test_plan_and_ids_only_if_a_text_refers_to_them():
     evidence = gathered("article")
 
-    assert "T-11" in text_of(registers_section(evidence, with_tests=True))
-    assert "T-11" not in text_of(registers_section(evidence, with_tests=False))
-    assert "req-01" not in text_of(registers_section(evidence))
+    assert "T-11" in text_of(registers_beside(evidence, Chapter.TESTS))
+    assert "T-11" not in text_of(registers_beside(evidence, Chapter.SUMMARY))
+    assert "req-01" not in text_of(registers_beside(evidence, Chapter.SUMMARY, Chapter.TESTS))
