@@ -71,3 +71,8 @@ def _simulation(design: Design, scenario: Scenario, *, checks_invariants: bool) 
     if scenario.sequence:
         return Simulation(design, scenario.begins_at_min, checks_invariants=checks_invariants)
     return TimedSimulation(design, scenario, checks_invariants=checks_invariants)
+
+
+def play_actions(design: Design, scenario: Scenario) -> PlayedScenario:
+    """Play a scenario that lists its own actions, as opposed to one that follows the runbook."""
+    return PlayedScenario(scenario.name, scenario, run(design, scenario))

@@ -1,5 +1,7 @@
 """Recovery tiers: each VM's targets and its place in the start order (docs/tiers.md)."""
 
+from collections.abc import Iterable
+
 from msgspec import Struct
 
 from designer.base.grouping import multimap
@@ -81,3 +83,7 @@ def start_priority(design: Design, vm: VirtualMachine) -> StartPriority:
 def tier_rank(design: Design, vm: VirtualMachine) -> int:
     ranks = design.cluster.requirements.tier_ranks
     return ranks.get(vm.tier, ranks[""])
+
+
+def backup_names(design: Design, vms: Iterable[VirtualMachine]) -> tuple[str, ...]:
+    return tuple(vm.name for vm in vms if is_from_backup(design, vm))

@@ -3,13 +3,18 @@
 from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n, with_aside
-from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
+from designer.infrastructure.two_clusters.clusters import (
+    clusters_of,
+    each_cluster,
+    is_plain_host,
+    is_single_host,
+    name_of,
+)
 from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.site import SiteRole
 from designer.report.content import Block, Section
-from designer.runbook.steps import is_plain_host, name_of
 
 
 def real_clusters(design: Design) -> tuple[Design, ...]:

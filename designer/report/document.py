@@ -33,7 +33,6 @@ from designer.report.wording.names import profile_of
 from designer.report.wording.notices import check_text, outdated_text
 from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import PassageState
-from designer.runbook.steps import Runbook
 lazy from designer.report.office.powerpoint.firm_file import firm_master
 lazy from designer.report.office.powerpoint.writer import powerpoint
 lazy from designer.report.office.word.writer import template_sheet, word
@@ -41,6 +40,7 @@ lazy from designer.report.office.workbook import workbook
 lazy from designer.report.slides.compose import build_deck, overfull_warnings
 lazy from designer.report.slides.deck import Deck
 lazy from designer.report.slides.wording import SlideWording
+lazy from designer.runbook.steps import Runbook
 
 if TYPE_CHECKING:  # the dataclass would load a lazy import
     from designer.importing.as_built.collected import CollectedCluster

@@ -18,13 +18,14 @@ from designer.base.texts import Message, msg, sentences
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import ScenarioLine, lines_of
+from designer.engine.run import play_actions
 from designer.film.joint.courses import JointCourses
 from designer.film.joint.protection import for_export
 from designer.film.joint.scenario_course import scenario_course
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.scenario import Scenario
-from designer.runbook.scenarios.generate import play_scenario
+lazy from designer.runbook.scenarios.generate import play_scenario
 
 
 class SimulatedScenario(Struct, frozen=True):
@@ -79,8 +80,10 @@ class TickedScenarios:
         design = variant.design
         if obstacle := why_not_playable(scenario, design):
             return _left_out(scenario, obstacle)
+        # Only a scenario that follows the runbook's procedures may load them.
+        play = play_actions if scenario.from_runbook is None else play_scenario
         try:
-            played = play_scenario(design, scenario)
+            played = play(design, scenario)
         except DesignerError as error:
             return _left_out(scenario, error.message)
         lines = lines_of(design, played.timeline)

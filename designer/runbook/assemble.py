@@ -11,7 +11,7 @@ from designer.base.errors import ReportFailed
 from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_label
 from designer.base.units import exact_duration_text
 from designer.infrastructure.storage.selection import mirrored_volumes
-from designer.infrastructure.two_clusters.clusters import local_pools
+from designer.infrastructure.two_clusters.clusters import is_plain_host, local_pools
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.labels.choice_labels import name_of_choice
@@ -29,7 +29,7 @@ from designer.runbook.procedures.witness import TEMPORARY_SHARE
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.restores import restore_facts
-from designer.runbook.steps import Runbook, ScriptParameter, is_plain_host, own_clusters
+from designer.runbook.steps import Runbook, ScriptParameter, own_clusters
 from designer.runbook.tiers import tier_count
 from designer.runbook.timing.rehearsal import ends_of
 

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from designer.base.texts import Message, with_aside
-from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, name_of
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import MANUAL, Outcome
 from designer.resilience.evaluation.summary import Verdict
-from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, PARTIAL, UNPLANNED, name_of
+from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, PARTIAL, UNPLANNED
 
 
 def recovery_procedures(design: Design, verdict: Verdict) -> Iterator[Message]:

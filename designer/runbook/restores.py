@@ -6,25 +6,17 @@ from designer.assessment.effects import single_effects
 from designer.assessment.ransomware import RANSOMWARE, attack_on
 from designer.assessment.recovery import Means, recovery_by
 from designer.assessment.recovery_texts import outage_cell, recovery_clause, restore_explanation, restore_sentence
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences, with_label
-from designer.infrastructure.backup.plan import Repository, backup_plan
+from designer.base.texts import Message, msg, msg_n, sentences, with_label
+from designer.infrastructure.backup.plan import backup_plan, repository_name
 from designer.infrastructure.backup.restore import Restore
 from designer.model.design import Design
+from designer.model.tiers import backup_names
 from designer.model.workload import VirtualMachine
 from designer.runbook.services import takeovers_after_loss
 from designer.runbook.steps import RunbookStep, StaffRole
-from designer.runbook.tiers import backup_names, tier_count
+from designer.runbook.tiers import tier_count
 
 _NOT_ASSESSED = msg("The backup, and the time and capacity for a restore, are not assessed.")
-
-
-def repository_name(design: Design, repository: Repository) -> Message:
-    """The name follows "to" or "from"; both take the genitive in Czech."""
-    if repository.is_offline_media:
-        return msg_in("to, from", "the offline media")
-    if repository.site is None:
-        return msg_in("to, from", "the off-site repository")
-    return msg_in("to, from", "the repository at {site}", site=design.name_of(repository.site))
 
 
 def restore_facts(design: Design) -> Iterator[tuple[Message, Message]]:

@@ -1,12 +1,12 @@
 """The runbook's data model: roles, commands, steps and procedures."""
 
-from enum import Enum, StrEnum, auto
+from enum import StrEnum
 
 from msgspec import Struct
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
-from designer.infrastructure.two_clusters.clusters import each_cluster, is_single_host
+from designer.infrastructure.two_clusters.clusters import each_cluster, name_of
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.model.scenario import Action
@@ -44,18 +44,6 @@ class DesignSchedule(StrEnum):
     ADDRESSES = "addresses"
     CABLES = "cables"
     ZONES = "zones"
-
-
-class KeyStep(Enum):
-    """Marks a step that the implementation plan names, and says in which of its phases.
-
-    The exit criteria of a check are also those of the phase.
-    """
-
-    BUILD = auto()
-    BUILD_CHECK = auto()
-    MOVE = auto()
-    MOVE_CHECK = auto()
 
 
 class RunbookCommand(Struct, frozen=True):
@@ -131,7 +119,6 @@ class RunbookStep(Struct, frozen=True):
     wait: Wait | None = None
     schedule: DesignSchedule | None = None
     scheduled: tuple[Message, ...] = ()
-    key_step: KeyStep | None = None
     actions: tuple[Action, ...] = ()
     node_actions: NodeActions = ()
 
@@ -242,16 +229,6 @@ class Runbook(Struct, frozen=True):
 def own_clusters(design: Design) -> tuple[Design, ...]:
     """Return each cluster that has nodes."""
     return tuple(cluster for cluster in each_cluster(design) if cluster.nodes)
-
-
-def is_plain_host(design: Design) -> bool:
-    """Whether a site's only node runs Hyper-V without a cluster."""
-    return design.is_single_site and is_single_host(design) and not design.groups
-
-
-def name_of(cluster: Design) -> str:
-    """Return the name of the cluster, or that of the single host."""
-    return cluster.nodes[0].name if is_plain_host(cluster) else cluster.cluster.name
 
 
 ANY_NODE = msg("any running node")

@@ -5,14 +5,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, with_aside
 from designer.model.design import Design
-from designer.model.tiers import is_from_backup, tier_groups, tier_title
+from designer.model.tiers import backup_names, tier_groups, tier_title
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.steps import RunbookStep
-
-
-def backup_names(design: Design, vms: Iterable[VirtualMachine]) -> tuple[str, ...]:
-    return tuple(vm.name for vm in vms if is_from_backup(design, vm))
 
 
 def in_tier_order(design: Design, groups: Sequence[ResourceGroup]) -> Sequence[ResourceGroup]:

@@ -8,13 +8,13 @@ from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.latency_limits import latency_limits
 from designer.editing.commands.properties import with_setting
+from designer.engine.typical_migration import simulate_migration
 from designer.model.array import ReplicationMode
 from designer.model.link import SanProtocol
 from designer.model.storage.catalogue import OFFERED, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
 from designer.planning.network.san import iscsi_misfit
 from designer.report.sections.latency import stretched_latency
-from designer.runbook.acceptance.migration import simulate_migration
 from tests.support.routes import between_sites
 
 

@@ -8,7 +8,7 @@ from operator import is_
 from msgspec import Struct
 
 from designer.base.memoize import memoize
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_in
 from designer.base.units import GIB_PER_TIB, MIB_PER_GIB, rate_text
 from designer.infrastructure.backup.sizing import retained_gib, working_gib
 from designer.infrastructure.storage.racks import shares_one_location
@@ -310,3 +310,12 @@ def _replication_mbit(design: Design) -> float:
     replicated = writes.of_vms(vm.id for vm in replicated_vms(design))
     mib_s = mirrored.average_mib_s + replicated.average_mib_s
     return 8 * mib_s / MIB_PER_GIB * MB_PER_GIB * (1 + design.planned_growth_percent / 100)
+
+
+def repository_name(design: Design, repository: Repository) -> Message:
+    """The name follows "to" or "from"; both take the genitive in Czech."""
+    if repository.is_offline_media:
+        return msg_in("to, from", "the offline media")
+    if repository.site is None:
+        return msg_in("to, from", "the off-site repository")
+    return msg_in("to, from", "the repository at {site}", site=design.name_of(repository.site))

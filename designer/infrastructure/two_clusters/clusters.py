@@ -398,3 +398,13 @@ class _Site:
             access_point=cluster.access_point.evolve(address=[*addresses, ""][self._is_standby]),
             metro_witness=False,
         )
+
+
+def is_plain_host(design: Design) -> bool:
+    """Whether a site's only node runs Hyper-V without a cluster."""
+    return design.is_single_site and is_single_host(design) and not design.groups
+
+
+def name_of(cluster: Design) -> str:
+    """Return the name of the cluster, or that of the single host."""
+    return cluster.nodes[0].name if is_plain_host(cluster) else cluster.cluster.name

@@ -23,8 +23,8 @@ from designer.report.handover.order import Deliverable, HandoverOrder, offered_f
 from designer.report.picture import KINDS as PICTURE_KINDS
 from designer.report.picture import PictureKind, picture, variant_caption
 from designer.report.profile import Profile
-from designer.runbook.dialect import dialect_of
-from designer.runbook.writers.document import runbook, runbook_file
+lazy from designer.runbook.dialect import dialect_of
+lazy from designer.runbook.writers.document import runbook, runbook_file
 
 _PALETTE = PALETTES["light"]
 

@@ -13,7 +13,7 @@ from designer.editing.undo.command import Command
 from designer.model.view import View
 from designer.report.chapter import Chapter
 from designer.report.described_variant import DescribedVariant
-from designer.runbook.dialect import Dialect
+lazy from designer.runbook.dialect import Dialect
 
 if TYPE_CHECKING:
     from designer.report.handover.checklist import ChecklistItem

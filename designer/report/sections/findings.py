@@ -10,8 +10,8 @@ from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragr
 from designer.report.evidence import AnalysedDesign
 from designer.report.terms import date_text
 from designer.resilience.evaluation.name_lists import named
-from designer.runbook.dialect import dialect_of
-from designer.runbook.provisioning.encryption import encryption_step
+lazy from designer.runbook.dialect import dialect_of
+lazy from designer.runbook.provisioning.encryption import encryption_step
 
 _TONES = {Severity.ERROR: Tone.BAD, Severity.WARNING: Tone.CAUTION, Severity.INFO: Tone.PLAIN}
 

@@ -9,6 +9,7 @@ from designer.importing.as_built.checks import Check, CheckTopic
 from designer.importing.as_built.collected import CollectedCluster, CollectedProperties
 from designer.importing.as_built.comparison import compare
 from designer.importing.readers.host_names import short_name
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.clusters import by_cluster, with_replicas
@@ -29,7 +30,6 @@ from designer.report.content import (
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import date_text
-from designer.runbook.steps import is_plain_host
 
 _BLANK = "\u00a0"
 _MOST_VALUES = 4

@@ -6,6 +6,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
+from designer.model.tiers import backup_names
 from designer.report.chapter import Chapter, heading_in
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, highlighted
@@ -14,7 +15,6 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.headlines import as_sentence, migration_headline
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import PlannedFailover, switch_order
-from designer.runbook.tiers import backup_names
 
 
 def planned_failover_section(variant: AnalysedDesign, *, briefly: bool = False) -> Section | None:

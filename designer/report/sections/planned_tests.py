@@ -6,7 +6,7 @@ from copy import replace
 from designer.base.texts import msg
 from designer.report.content import Cell, Column, Landscape, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign
-from designer.runbook.acceptance.plan import PlannedTest, rules_of
+lazy from designer.runbook.acceptance.plan import PlannedTest, rules_of
 
 _BLANK = "\u00a0"
 _RESULT = Column(msg("Result"), share=0.2, least=60)

@@ -7,8 +7,8 @@ from designer.base.texts import Message, msg, msg_in, one_per_line
 from designer.report.column_table import TableBuilder
 from designer.report.content import Cell, Table, Tone
 from designer.report.evidence import AnalysedDesign, Evidence
-from designer.runbook.acceptance.plan import MIGRATION
-from designer.runbook.acceptance.timed_restore import restore_event
+lazy from designer.runbook.acceptance.plan import MIGRATION
+lazy from designer.runbook.acceptance.timed_restore import restore_event
 
 _SUBJECT_WIDTH = 130.0
 STATUS_TONES = {None: Tone.PLAIN, Status.MET: Tone.GOOD, Status.OPEN: Tone.CAUTION, Status.MISSED: Tone.BAD}

@@ -9,6 +9,7 @@ from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.graphics.whole_names import cut_texts
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.role_texts import role_counts
@@ -32,7 +33,6 @@ from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.inventory.products import explained_products
 from designer.resilience.evaluation.name_lists import abbreviated_list
-from designer.runbook.steps import is_plain_host
 
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
 _USUAL_TEXT, _WORTHWHILE = 11.0, 1.1

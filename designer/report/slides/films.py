@@ -8,6 +8,7 @@ from designer.assessment.requirement_table.table import judged_table
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.typical_migration import try_migration
 from designer.film.beat import BeatKind
 from designer.film.film import Film
 from designer.film.replay import replay
@@ -22,7 +23,6 @@ from designer.report.slides.diagrams import READABLE_TEXT
 from designer.report.slides.fitting import fitted_box
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
-from designer.runbook.acceptance.migration import try_migration
 
 _CAPTION_ROOM = 70.0
 _PLANNED_FAILOVER = Scenario(id="planned", name="planned", sequence=(Action(kind=ActionKind.PLANNED_FAILOVER),))

@@ -10,7 +10,7 @@ from designer.report.typesetting.flowables import styled
 from designer.report.typesetting.styles import BULLET, CODE_SIZE, colour
 from designer.report.typesetting.text import Typesetter
 from designer.report.typesetting.typography import without_missing
-from designer.runbook.writers.line_breaks import split_long_strings, wrap_command
+lazy from designer.runbook.writers.line_breaks import split_long_strings, wrap_command
 
 _LEADING, _SIDE, _PADDING = 10.2, 8.0, 3.0
 _BACKGROUND = Color(*(1 - (1 - part) * 0.45 for part in PRINT.rgb(Role.GRID)))

@@ -75,3 +75,8 @@ def saving_note(design: Design) -> Message | None:
         "before compression.",
         saving=percent_text(percent),
     )
+
+
+def encrypts_migrations(design: Design) -> bool:
+    """Whether this cluster's generation 2 VMs are set to encrypt their live migrations."""
+    return bool(design.network_links) and all(facts(era).encrypts_migration for era in design.eras)

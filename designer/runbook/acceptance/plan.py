@@ -14,6 +14,7 @@ from designer.assessment.worst_case import WorstCase
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import US_PER_MS, duration_text, microseconds
 from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.typical_migration import local_migration, try_migration, typical_migration
 from designer.infrastructure.storage.racks import has_racks
 from designer.infrastructure.topology.carriers import is_cut_with_routes
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
@@ -22,7 +23,7 @@ from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.reference.limits import TEST_TOLERANCE
 from designer.model.replica import ReplicaProduct
 from designer.model.scenario import Scenario
-from designer.model.tiers import TierGroup, tier_groups, tier_targets
+from designer.model.tiers import TierGroup, backup_names, tier_groups, tier_targets
 from designer.planning.network.cables import BETWEEN_SITES, CableUse
 from designer.planning.network.switch_ports import number_ranges
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by, parse_target
@@ -31,12 +32,10 @@ from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.acceptance.cable_pulls import CablePull, cable_pulls
 from designer.runbook.acceptance.fault_injection import fault_method
-from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
 from designer.runbook.acceptance.site_move import site_move_method
 from designer.runbook.acceptance.timed_restore import timed_restores
 from designer.runbook.arbiters import reachable_text
 from designer.runbook.recovery import recovery_procedures
-from designer.runbook.tiers import backup_names
 
 MIGRATION = "migration"
 """The event of the live migration test."""

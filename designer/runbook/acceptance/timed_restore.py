@@ -12,13 +12,12 @@ from designer.assessment.effects import single_effects
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import gib_text
 from designer.infrastructure.backup.mirrors import mirrors_of
-from designer.infrastructure.backup.plan import Repository, backup_plan
+from designer.infrastructure.backup.plan import Repository, backup_plan, repository_name
 from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import TEST_TOLERANCE
 from designer.model.tiers import tier_of, tier_targets
-from designer.runbook.restores import repository_name
 
 
 class TimedRestore(Struct, frozen=True):

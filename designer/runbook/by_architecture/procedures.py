@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from designer.base.job_map import JobMap
 from designer.base.texts import Message, as_message, msg
+from designer.infrastructure.two_clusters.clusters import is_plain_host, name_of
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.products import products_of
@@ -19,7 +20,7 @@ from designer.model.site import Site
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.building import build
 from designer.runbook.provisioning.backup import with_backup_step
-from designer.runbook.steps import AcceptanceTest, RunbookProcedure, ScriptParameter, is_plain_host, name_of
+from designer.runbook.steps import AcceptanceTest, RunbookProcedure, ScriptParameter
 
 _NO_COPY = msg(
     "No data is replicated to the other site, so the VMs cannot be moved there. After the loss of the site or storage "

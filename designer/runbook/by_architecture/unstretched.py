@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.base.texts import Message, as_message, msg
 from designer.base.units import duration_text
-from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of
+from designer.infrastructure.two_clusters.clusters import Clusters, clusters_of, name_of
 from designer.model.policy import FailureCase
 from designer.model.site import Site
 from designer.runbook.by_architecture.procedures import NO_FAILOVER, DesignProcedures, KeyFact, ProcedureOutline
@@ -12,7 +12,7 @@ from designer.runbook.procedures.building import trials_of
 from designer.runbook.procedures.maintenance import NODE
 from designer.runbook.procedures.within_site import StandbyCautions, local_procedures, maintenance_within_site
 from designer.runbook.provisioning.single_host import FOLDER
-from designer.runbook.steps import PARTIAL, AcceptanceTest, RunbookProcedure, ScriptParameter, name_of, own_clusters
+from designer.runbook.steps import PARTIAL, AcceptanceTest, RunbookProcedure, ScriptParameter, own_clusters
 from designer.runbook.timing.rehearsal import RehearsedMoves
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.operations import console_of, replica_procedures, run_from

@@ -1,14 +1,15 @@
 """The procedure that builds and validates the cluster (see docs/runbook.md), and the acceptance tests."""
 
 from collections.abc import Iterator
-from copy import replace
 
 from designer.analysis.rules.products import fitting_product
 from designer.analysis.single_verdicts import rows_of
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
+from designer.engine.typical_migration import simulate_migration
 from designer.infrastructure.storage.racks import site_fault_domains
 from designer.infrastructure.storage.selection import array_pairs, mirrored_volumes, replica_volumes
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.unknowns import has_unknown_witness
@@ -16,7 +17,6 @@ from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.failover.options import has_enabler
 from designer.runbook import cmdlets
-from designer.runbook.acceptance.migration import simulate_migration
 from designer.runbook.acceptance.plan import tested_events, whole_plan
 from designer.runbook.dialect import BuiltInGroup, Dialect, is_site_aware
 from designer.runbook.procedures.preferred_sites import prefer_usual_sites
@@ -40,12 +40,10 @@ from designer.runbook.services import site_link_step
 from designer.runbook.steps import (
     EVERY_NODE,
     AcceptanceTest,
-    KeyStep,
     RunbookCommand,
     RunbookProcedure,
     RunbookStep,
     StaffRole,
-    is_plain_host,
 )
 from designer.runbook.timing.rehearsal import RehearsedMoves
 from designer.runbook.tools import ReplicationTool
@@ -137,9 +135,7 @@ def _storage_prerequisites(design: Design, dialect: Dialect) -> Iterator[Runbook
 def _features_step(design: Design, dialect: Dialect) -> RunbookStep:
     if is_plain_host(design):
         installed = msg("The role is installed and still present after a restart.")
-        return RunbookStep(
-            msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed, key_step=KeyStep.BUILD_CHECK
-        )
+        return RunbookStep(msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed)
     replicas = bool(replica_volumes(design))
     return RunbookStep(
         msg("Install Hyper-V, failover clustering and Storage Replica on every node")
@@ -155,13 +151,12 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield from disks.format_step(design, dialect)
     for kind in storage_steps(design):
         yield from kind.prepare_volumes(design)
-    yield replace(_validation_step(design), key_step=KeyStep.BUILD_CHECK)
+    yield _validation_step(design)
     yield RunbookStep(
         msg("Create the cluster"),
         (cmdlets.create(design),),
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Up.", "{nodes} are Up.", len(design.nodes), nodes=_names(design)),
-        key_step=KeyStep.BUILD,
     )
 
 
@@ -225,7 +220,6 @@ def _quorum_step(design: Design, dialect: Dialect) -> RunbookStep:
         points=tuple(witness_points(design)),
         references=("S575",) if witness is not None else (),
         notes=tuple(notes),
-        key_step=KeyStep.BUILD_CHECK,
     )
 
 
@@ -333,7 +327,6 @@ def _enabler_step(design: Design) -> Iterator[RunbookStep]:
             msg("Turn Delay Failback on.") if settings.delay_failback else msg("Turn Delay Failback off."),
         ),
         references=("S1",),
-        key_step=KeyStep.BUILD,
         runs_on=EVERY_NODE,
     )
 

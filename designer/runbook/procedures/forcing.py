@@ -9,7 +9,7 @@ from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.selection import mirrored_volumes, protected_volumes
 from designer.model.design import Design
 from designer.model.site import Site
-from designer.model.tiers import is_from_backup
+from designer.model.tiers import backup_names, is_from_backup
 from designer.resilience.cluster.second_site import copies_any_data
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
@@ -18,7 +18,7 @@ from designer.runbook.products import storage
 from designer.runbook.products.active_active import MAP_AGAIN
 from designer.runbook.quoting import listed
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
-from designer.runbook.tiers import backup_names, in_tier_order
+from designer.runbook.tiers import in_tier_order
 from designer.runbook.timing.rehearsal import SitePair, copies_at
 
 WHEN_QUORUM = msg("When the cluster has stopped at both sites for lack of votes.")

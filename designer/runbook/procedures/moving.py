@@ -12,14 +12,15 @@ from designer.model.array import PairState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
-from designer.model.tiers import is_from_backup
+from designer.model.tiers import backup_names, is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.durations import AWAY_MS
+from designer.resilience.failover.failback import switched_manually
 from designer.resilience.network.migration_options import saving_note
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
-from designer.runbook.procedures.offline_return import offline_return, switched_manually
+from designer.runbook.procedures.offline_return import offline_return
 from designer.runbook.procedures.preferred_sites import prefer_other_site, prefer_usual_site
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
 from designer.runbook.procedures.votes import restore_votes, shift_votes, survives_node_shutdowns, survives_outage
@@ -32,7 +33,7 @@ from designer.runbook.provisioning.groups import failback_text
 from designer.runbook.services import return_step
 from designer.runbook.step_actions import FAILBACK, promote, repair_site, resynchronize, together
 from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
-from designer.runbook.tiers import backup_names, originals_note, restart_step, staying_note
+from designer.runbook.tiers import originals_note, restart_step, staying_note
 from designer.runbook.timing.rehearsal import RehearsedMove, RehearsedMoves, Return, SitePair
 from designer.runbook.timing.resync_time import resync_time
 from designer.runbook.timing.waits import nodes_wait, resync_wait

@@ -4,15 +4,13 @@ from collections.abc import Iterable, Iterator, Mapping
 from copy import replace
 
 from designer.base.texts import msg
-from designer.infrastructure.storage.lookup import kind_of
-from designer.infrastructure.storage.selection import configured_kind
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
 from designer.model.tiers import is_from_backup
-from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.resilience.failover.options import has_enabler
+from designer.model.workload import ResourceGroup
+from designer.resilience.failover.failback import switched_manually
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
@@ -23,22 +21,6 @@ from designer.runbook.step_actions import FAILBACK, promote, together
 from designer.runbook.steps import RunbookCommand, RunbookStep
 from designer.runbook.tiers import in_tier_order, restart_note
 from designer.runbook.timing.rehearsal import copies_at
-
-
-def switched_manually(design: Design, vm: VirtualMachine) -> tuple[LunPair, ...]:
-    """Return the VM's replicated LUNs whose direction only an administrator changes."""
-    group = design.group_of(vm.id)
-    is_enabled = group is not None and has_enabler(design, group)
-    luns = (lun for lun in map(design.lun, vm.luns) if lun.r2 is not None and configured_kind(lun).has_one_source)
-    manual = []
-    for lun in luns:
-        if configured_kind(lun).has_r1_and_r2:
-            is_automatic = is_enabled and not lun.csv
-        else:
-            is_automatic = kind_of(design, lun).reverses_automatically(design, lun)
-        if not is_automatic:
-            manual.append(lun)
-    return tuple(manual)
 
 
 def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mapping[str, str]) -> tuple[RunbookStep, ...]:

@@ -4,12 +4,12 @@ from collections.abc import Iterator
 
 from designer.assessment.ransomware import attack_on
 from designer.base.texts import Message, msg, sentences
-from designer.infrastructure.backup.plan import backup_plan
+from designer.infrastructure.backup.plan import backup_plan, repository_name
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
 from designer.runbook.procedures.power import name_servers
 from designer.runbook.provisioning.guardian_certificates import IMPORT_CERTIFICATES, has_key_protectors
-from designer.runbook.restores import repository_name, restore_notes
+from designer.runbook.restores import restore_notes
 from designer.runbook.steps import EVERY_NODE, RESTORE, RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import order_note
 

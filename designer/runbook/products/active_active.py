@@ -24,7 +24,7 @@ from designer.runbook.products.vendor_commands import ArrayCommands, ArraySide, 
 from designer.runbook.provisioning.addressing import address_points
 from designer.runbook.quoting import quoted
 from designer.runbook.step_actions import resynchronize
-from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, KeyStep, RunbookCommand, RunbookStep, StaffRole
+from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, RunbookCommand, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import RehearsedFailure, copies_at
 from designer.runbook.timing.waits import resync_wait
 
@@ -58,7 +58,7 @@ class ActiveActiveSteps(StorageSteps):
                 _known(mirrors).mirror or _MIRROR,
             )
             step = replace(step, points=(*step.points, *_preferences(design, luns), *_witness_disk(design)))
-            yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True, key_step=KeyStep.BUILD)
+            yield replace(_until_in_sync(step, design, luns, mirrors), is_condition=True)
         yield _mapping_step(design)
 
     def change_preference(self, design: Design, dialect: Dialect, home: Site, to: Site) -> Iterator[RunbookStep]:

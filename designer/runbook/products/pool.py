@@ -20,7 +20,7 @@ from designer.runbook.products.maintenance_mode import enter_maintenance_mode, l
 from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.provisioning.disks import name_folders
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import KeyStep, RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
+from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
 from designer.runbook.timing.rehearsal import RehearsedFailure
 
 MEDIA_TYPE = ScriptParameter(
@@ -180,7 +180,6 @@ def enabling_step(command: RunbookCommand, checks: tuple[RunbookCommand, ...], s
         checks,
         seen,
         notes=(msg("The pool claims every eligible drive of the nodes."),),
-        key_step=KeyStep.BUILD,
         owner=StaffRole.STORAGE,
         is_condition=True,
     )

@@ -6,11 +6,10 @@ from copy import replace
 from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.editing.requirements.backup_texts import retention_text
 from designer.infrastructure.backup.connection import connection_text
-from designer.infrastructure.backup.plan import BackupPlan, backup_plan
+from designer.infrastructure.backup.plan import BackupPlan, backup_plan, repository_name
 from designer.model.design import Design
 from designer.runbook.provisioning.guardian_certificates import SAVE_CERTIFICATES, has_key_protectors
-from designer.runbook.restores import repository_name
-from designer.runbook.steps import KeyStep, RunbookProcedure, RunbookStep, StaffRole
+from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
 
 
 def with_backup_step(build: RunbookProcedure, design: Design) -> RunbookProcedure:
@@ -25,7 +24,6 @@ def with_backup_step(build: RunbookProcedure, design: Design) -> RunbookProcedur
         notes=(msg("Begin with the test VMs, and add each production VM when it has moved."),),
         owner=StaffRole.STORAGE,
         runs_on=msg("the backup server"),
-        key_step=KeyStep.BUILD_CHECK,
     )
     return replace(build, steps=(*build.steps, step))
 

@@ -9,7 +9,7 @@ from designer.base.texts import msg, msg_n, sentences
 from designer.infrastructure.storage.capacity.logs import raw_logs
 from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.selection import array_volumes, mirrored_volumes, replica_volumes
-from designer.infrastructure.two_clusters.clusters import local_pools
+from designer.infrastructure.two_clusters.clusters import is_plain_host, local_pools
 from designer.model.array import LunPair
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
@@ -18,7 +18,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import BuiltInGroup, Dialect
 from designer.runbook.loops import IF_ANY, array_of, repeated, unless_found, when
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, StaffRole, is_plain_host
+from designer.runbook.steps import ANY_NODE, RunbookCommand, RunbookStep, StaffRole
 
 LABEL_LENGTH = 32
 """The longest NTFS volume label."""

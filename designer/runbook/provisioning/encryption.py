@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 
 from designer.base.texts import msg
 from designer.model.design import Design
-from designer.model.era import facts
 from designer.model.vm_generation import vm_generation
 from designer.model.workload import VirtualMachine
+from designer.resilience.network.migration_options import encrypts_migrations
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import repeated, when
 from designer.runbook.quoting import quoted
@@ -16,11 +16,6 @@ _VM = "-ComputerName $Node -VMName $Name"
 # An empty key protector has 4 bytes. A new one in place of an existing one would lock the VM's virtual TPM.
 ADD_KEY_PROTECTOR = when(f"(Get-VMKeyProtector {_VM}).Length -le 4", f"Set-VMKeyProtector {_VM} -NewLocalKeyProtector")
 _ENCRYPT = (*ADD_KEY_PROTECTOR, f"Set-VMSecurity {_VM} -EncryptStateAndVmMigrationTraffic $true")
-
-
-def encrypts_migrations(design: Design) -> bool:
-    """Whether Build encrypts the live migrations of this cluster's generation 2 VMs."""
-    return bool(design.network_links) and all(facts(era).encrypts_migration for era in design.eras)
 
 
 def encryption_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachine]) -> Iterator[RunbookStep]:

@@ -8,12 +8,12 @@ from designer.model.design import Design
 from designer.model.site import Site
 from designer.model.tiers import start_priority
 from designer.model.workload import ResourceGroup, StartPriority
-from designer.resilience.failover.options import has_enabler
+from designer.resilience.failover.failback import automatic_failback_names
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import MOST_LINES, Row, array_of, repeated
 from designer.runbook.provisioning.networks import SET_VM_TYPE_PARAMETER
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import KeyStep, RunbookCommand, RunbookStep
+from designer.runbook.steps import RunbookCommand, RunbookStep
 from designer.runbook.tiers import in_tier_order
 
 _SOURCES = ("S60", "S6")
@@ -103,18 +103,7 @@ def start_step(design: Design) -> RunbookStep:
         tuple(RunbookCommand(text, _SOURCES) for text in (starting, clearing) if text),
         (RunbookCommand("Get-ClusterGroup"),),
         msg("Every role is Online on its assigned node."),
-        key_step=KeyStep.MOVE_CHECK,
     )
-
-
-def automatic_failback_names(design: Design) -> list[str]:
-    """Return the names of the roles that move back without an administrator."""
-    is_delayed = design.cluster.enabler.delay_failback
-    return [
-        group.name
-        for group in design.groups
-        if group.auto_failback and group.preferred_owners and not (is_delayed and has_enabler(design, group))
-    ]
 
 
 def failback_text(design: Design, home: Site) -> Message:

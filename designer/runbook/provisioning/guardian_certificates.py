@@ -8,7 +8,7 @@ from designer.base.texts import msg
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
 from designer.model.vm_generation import has_virtual_tpm, needs_tpm, vm_generation
-from designer.runbook.provisioning.encryption import encrypts_migrations
+from designer.resilience.network.migration_options import encrypts_migrations
 
 SAVE_CERTIFICATES = msg(
     "Export the store Shielded VM Local Certificates of each node with the private keys. Keep the files with the "

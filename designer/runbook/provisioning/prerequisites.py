@@ -33,7 +33,7 @@ from designer.runbook.dialect import Dialect
 from designer.runbook.provisioning.addressing import address_points, proposal_step, routing_step
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.provisioning.switches import fabric_steps, switch_steps
-from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, NETWORK_DEVICES, KeyStep, RunbookStep, StaffRole
+from designer.runbook.steps import EVERY_ARRAY, EVERY_NODE, NETWORK_DEVICES, RunbookStep, StaffRole
 from designer.runbook.tools import TOOLS, ReplicationTool
 
 
@@ -42,7 +42,6 @@ def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = 
         msg("Install the servers"),
         points=tuple(merged((node.name, _server(design, node)) for node in design.nodes)),
         notes=(_language_note(dialect),),
-        key_step=KeyStep.BUILD,
         runs_on=EVERY_NODE,
     )
     yield from proposal_step(design, whole)
@@ -52,7 +51,6 @@ def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = 
             points=points,
             owner=StaffRole.NETWORK,
             runs_on=NETWORK_DEVICES,
-            key_step=KeyStep.BUILD,
         )
     yield from switch_steps(design, whole)
     yield from routing_step(design, whole)
@@ -63,7 +61,6 @@ def prerequisite_steps(design: Design, dialect: Dialect, whole: Design | None = 
             points=points,
             owner=StaffRole.STORAGE,
             runs_on=EVERY_ARRAY if design.arrays else EVERY_NODE,
-            key_step=KeyStep.BUILD,
         )
 
 

@@ -12,7 +12,7 @@ from designer.runbook.provisioning.disks import volume_labels
 from designer.runbook.provisioning.generations import preparation_step
 from designer.runbook.provisioning.vms import configuration_steps, creation_lines, version_cell, vm_row
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import KeyStep, RunbookCommand, RunbookStep, ScriptParameter
+from designer.runbook.steps import RunbookCommand, RunbookStep, ScriptParameter
 
 FOLDER = ScriptParameter("VMFolder", msg("folder for VMs that have no volume in the design"))
 
@@ -34,7 +34,7 @@ def host_vm_steps(design: Design, dialect: Dialect, whole: Design) -> Iterator[R
     if not dialect.knows_hyper_v_cmdlets:
         yield RunbookStep(create, points=(msg("Create or import the VMs in Hyper-V Manager."),))
         yield from configuration_steps(design, dialect, vms, whole)
-        yield RunbookStep(start, seen=running, key_step=KeyStep.MOVE_CHECK)
+        yield RunbookStep(start, seen=running)
         return
     rows = []
     for vm in vms:
@@ -45,6 +45,4 @@ def host_vm_steps(design: Design, dialect: Dialect, whole: Design) -> Iterator[R
     )
     yield from configuration_steps(design, dialect, vms, whole)
     starting = repeated(rows, "Start-VM -ComputerName $Node -Name $Name")
-    yield RunbookStep(
-        start, (RunbookCommand(starting),), (RunbookCommand("Get-VM"),), running, key_step=KeyStep.MOVE_CHECK
-    )
+    yield RunbookStep(start, (RunbookCommand(starting),), (RunbookCommand("Get-VM"),), running)

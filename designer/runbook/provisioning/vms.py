@@ -29,7 +29,7 @@ from designer.runbook.provisioning.linux_guests import secure_boot_step, static_
 from designer.runbook.provisioning.virtual_tpm import tpm_steps
 from designer.runbook.provisioning.vm_adapters import OWN_NODE, adapter_steps
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import KeyStep, RunbookCommand, RunbookStep
+from designer.runbook.steps import RunbookCommand, RunbookStep
 
 _Member = tuple[VirtualMachine, ResourceGroup]
 _SOURCES = ("S60", "S13")
@@ -91,7 +91,6 @@ def configuration_steps(
             msg("Existing VMs are shut down before the final copy; notify their users of the downtime."),
             msg("Use test guests for the acceptance tests, and repeat this step for production afterwards."),
         ),
-        key_step=KeyStep.MOVE,
         runs_on=OWN_NODE,
     )
 

@@ -5,16 +5,16 @@ from copy import replace
 
 from designer.base.errors import SimulationRefused
 from designer.base.texts import msg
-from designer.engine.run import PlayedScenario, run
+from designer.engine.run import PlayedScenario, play_actions
 from designer.model.design import Design
 from designer.model.scenario import USUAL_START_MIN, Action, ActionKind, Addition, Scenario, ScenarioName
 from designer.model.site import Site
 from designer.resilience.failover.durations import AWAY_MS, NODE_OFF_MS
+from designer.resilience.failover.failback import switched_manually
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.by_architecture.procedures import DesignProcedures
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.branch import Branch
-from designer.runbook.procedures.offline_return import switched_manually
 from designer.runbook.scenarios.administrator import Administrator
 from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import RunbookProcedure
@@ -31,7 +31,7 @@ def names_for(design: Design) -> tuple[ScenarioName, ...]:
 def play_scenario(design: Design, scenario: Scenario) -> PlayedScenario:
     """Play a scenario of any form. The result holds a generated one as the sequence that this design gives."""
     if scenario.from_runbook is None:
-        return PlayedScenario(scenario.name, scenario, run(design, scenario))
+        return play_actions(design, scenario)
     return GeneratedRun(design, scenario).played()
 
 

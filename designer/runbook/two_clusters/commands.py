@@ -7,15 +7,15 @@ Only the parameters list the VMs.
 from collections.abc import Iterator
 
 from designer.base.texts import msg
-from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host, name_of
 from designer.model.design import Design
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
+from designer.model.tiers import backup_names
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.guest_shutdown import shut_down_or_skip
 from designer.runbook.loops import array_lines, when
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import RunbookCommand, ScriptParameter, name_of
-from designer.runbook.tiers import backup_names
+from designer.runbook.steps import RunbookCommand, ScriptParameter
 
 _IN_ORDER = "Where-Object { $VMNames -contains $_.Name } | Sort-Object { @($VMNames).IndexOf($_.Name) }"
 LISTED_VMS = f"Get-VM -ComputerName $Hosts | {_IN_ORDER}"

@@ -10,11 +10,12 @@ from designer.assessment.outcome_words import left_out_note
 from designer.assessment.site_link import site_switch
 from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
-from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host, name_of
 from designer.infrastructure.two_clusters.sizing import replica_load
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.services import partnered_ids
+from designer.model.tiers import backup_names
 from designer.resilience.cluster.host_fit import misfit
 from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.failover.replica_failover import network_change_us
@@ -30,9 +31,8 @@ from designer.runbook.steps import (
     RunbookProcedure,
     RunbookStep,
     StaffRole,
-    name_of,
 )
-from designer.runbook.tiers import backup_names, order_note, originals_note, restart_step, staying_note
+from designer.runbook.tiers import order_note, originals_note, restart_step, staying_note
 
 HEALTH = RunbookProcedure("Health", msg("Check replication health"), (msg("Daily, and after every failure."),))
 TEST = RunbookProcedure(

@@ -5,14 +5,14 @@ from copy import replace
 
 from designer.base.texts import as_message, msg, sentences
 from designer.base.units import duration_text, microseconds
-from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host, name_of
 from designer.infrastructure.two_clusters.sizing import replica_load, vms_by_history
 from designer.model.design import Design
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.guest_shutdown import REFUSAL_NOTE
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.step_actions import repair_site
-from designer.runbook.steps import ANY_NODE, UNPLANNED, RunbookCommand, RunbookProcedure, RunbookStep, name_of
+from designer.runbook.steps import ANY_NODE, UNPLANNED, RunbookCommand, RunbookProcedure, RunbookStep
 from designer.runbook.two_clusters import commands, failover
 from designer.runbook.two_clusters.commands import command, show
 from designer.runbook.two_clusters.failover import PROTECT, RUNNING, STARTED

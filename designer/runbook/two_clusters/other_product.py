@@ -5,13 +5,13 @@ from copy import replace
 
 from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_label
 from designer.base.units import US_PER_H, US_PER_MS, US_PER_S, exact_duration_text
-from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host, name_of
 from designer.infrastructure.two_clusters.sizing import FIRST_COPY_NOTE, schedules, vms_by_history
 from designer.model.design import Design
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.provisioning.virtual_tpm import certificate_step
 from designer.runbook.step_actions import repair_site
-from designer.runbook.steps import KeyStep, RunbookProcedure, RunbookStep, StaffRole, name_of
+from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.two_clusters import failover
 from designer.runbook.two_clusters.failover import PROTECT, RUNNING, STARTED
 from designer.runbook.two_clusters.sites import SET_UP, link_step
@@ -39,18 +39,16 @@ def manual_set_up(clusters: Clusters) -> RunbookProcedure:
     steps = (
         link_step(clusters, msg("The ports that the product's documentation lists are open between the sites.")),
         *certificate_step(clusters.design, clusters.replicated),
-        RunbookStep(msg("Install the replication product"), points=installing, key_step=KeyStep.BUILD),
+        RunbookStep(msg("Install the replication product"), points=installing),
         RunbookStep(
             msg_n("Enable replication for {n} VM", "Enable replication for {n} VMs", count),
             points=tuple(_jobs(clusters)),
-            key_step=KeyStep.MOVE,
         ),
         RunbookStep(
             msg("Send the first copy"),
             seen=_CURRENT,
             time_us=copy_us,
             notes=(FIRST_COPY_NOTE,),
-            key_step=KeyStep.MOVE_CHECK,
         ),
         RunbookStep(msg("Prepare the failover plan"), points=plan),
     )

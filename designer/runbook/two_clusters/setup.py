@@ -7,7 +7,7 @@ from math import inf
 from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.base.units import US_PER_H, US_PER_S, exact_duration_text, microseconds
 from designer.infrastructure.topology.carriers import management_network
-from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host
+from designer.infrastructure.two_clusters.clusters import Clusters, is_single_host, name_of
 from designer.infrastructure.two_clusters.sizing import (
     FIRST_COPY_NOTE,
     ReplicationSchedule,
@@ -30,7 +30,7 @@ from designer.runbook.provisioning.single_host import FOLDER, host_path
 from designer.runbook.provisioning.virtual_tpm import certificate_step
 from designer.runbook.provisioning.vm_adapters import adapter_rows, connections
 from designer.runbook.quoting import listed, quoted
-from designer.runbook.steps import EVERY_NODE, KeyStep, RunbookProcedure, RunbookStep, Wait, name_of
+from designer.runbook.steps import EVERY_NODE, RunbookProcedure, RunbookStep, Wait
 from designer.runbook.two_clusters import commands
 from designer.runbook.two_clusters.commands import command, find_vms, for_vms
 from designer.runbook.two_clusters.sites import SET_UP, link_step
@@ -161,7 +161,6 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
             msg("Test the connection in both directions"),
             checks=tuple(tests),
             seen=msg("Every node reports a successful connection."),
-            key_step=KeyStep.BUILD,
         ),
         *certificate_step(clusters.design, clusters.replicated),
         _enabling_step(clusters, dialect),
@@ -180,7 +179,6 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
             ),
             references=("S441",),
             wait=copy_wait(primary, copy_us),
-            key_step=KeyStep.MOVE_CHECK,
         ),
         *_network_steps(clusters),
     )
@@ -240,7 +238,6 @@ def _enabling_step(clusters: Clusters, dialect: Dialect) -> RunbookStep:
         (command(*lines, source="S273"),),
         notes=(*notes, msg("After a crash, resynchronization starts automatically between 18:30 and 06:00.")),
         references=("S442",),
-        key_step=KeyStep.MOVE,
     )
 
 

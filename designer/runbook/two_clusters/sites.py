@@ -4,14 +4,14 @@ from collections.abc import Callable, Iterable, Iterator
 
 from designer.base.texts import Message, msg, with_label
 from designer.base.units import rate_text
-from designer.infrastructure.two_clusters.clusters import Clusters, each_cluster
+from designer.infrastructure.two_clusters.clusters import Clusters, each_cluster, name_of
 from designer.infrastructure.two_clusters.links import replica_links
 from designer.model.design import Design
 from designer.planning.network.addresses import addressed_clusters
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import build
 from designer.runbook.provisioning.backup import with_backup_step
-from designer.runbook.steps import NETWORK_DEVICES, KeyStep, RunbookProcedure, RunbookStep, StaffRole, name_of
+from designer.runbook.steps import NETWORK_DEVICES, RunbookProcedure, RunbookStep, StaffRole
 
 SET_UP = RunbookProcedure("BuildReplication", msg("Set up replication"), (msg("Once, after both sites are built."),))
 
@@ -49,5 +49,4 @@ def link_step(clusters: Clusters, *ports: Message) -> RunbookStep:
         points=(*links, routed, *ports),
         owner=StaffRole.NETWORK,
         runs_on=NETWORK_DEVICES,
-        key_step=KeyStep.BUILD,
     )

@@ -6,6 +6,7 @@ from itertools import groupby
 
 from designer.base.texts import Language, Message, Translator, msg, sentences, with_full_stop, with_label
 from designer.base.units import US_PER_S, duration_text
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.runbook.cmdlets import patterns_in
 from designer.runbook.loops import array_of
 from designer.runbook.procedures.branch import Branch
@@ -18,7 +19,6 @@ from designer.runbook.steps import (
     RunbookCommand,
     RunbookProcedure,
     RunbookStep,
-    is_plain_host,
     own_clusters,
     source_of,
     where_text,

@@ -11,6 +11,7 @@ from designer.base.texts import ENGLISH
 from designer.base.units import US_PER_S, duration_text
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.engine.typical_migration import typical_migration
 from designer.model.array import ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era
@@ -41,7 +42,6 @@ from designer.report.outline import arranged, omitted_chapters
 from designer.report.profile import Profile
 from designer.report.sections.migration import MOVEMENT_PHASES, migration_section, phases_of
 from designer.resilience.evaluation.matrix import events_of, matrix
-from designer.runbook.acceptance.migration import typical_migration
 from tests.support.designs import changed_all, with_settings
 from tests.support.documents import assemble, gather, texts_of
 from tests.support.evidence import evidence_of

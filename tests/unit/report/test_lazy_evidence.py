@@ -14,6 +14,7 @@ from designer.report.profile import Profile
 from designer.report.subject import find_subject
 from tests.support.blueprints import built
 from tests.support.documents import assemble
+from tests.support.processes import ROOT
 
 
 @pytest.mark.every_case
@@ -41,3 +42,25 @@ def test_a_document_needs_no_inventory_reader():
     script = "import sys, designer.report.document; sys.exit('designer.importing.readers' in sys.modules)"
 
     assert subprocess.run([sys.executable, "-c", script], check=False).returncode == 0
+
+
+_WRITE_AND_LIST_RUNBOOK = """
+import sys
+from designer.__main__ import main
+
+project, *outputs = sys.argv[1:]
+for output in outputs:
+    assert not main(["report", project, "-o", output])
+sys.exit(", ".join(name for name in sys.modules if name.startswith("designer.runbook")) or None)
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("sample", ["three-variants", pytest.param("stretch-or-replicate", marks=pytest.mark.release)])
+def test_the_high_level_design_and_the_slides_load_no_runbook(sample, tmp_path):
+    outputs = [tmp_path / f"design.{suffix}" for suffix in ("pdf", "docx", "pptx")]
+    command = [sys.executable, "-c", _WRITE_AND_LIST_RUNBOOK, ROOT / "samples" / f"{sample}.geocluster", *outputs]
+
+    result = subprocess.run(command, check=False, capture_output=True, encoding="utf-8")
+
+    assert result.returncode == 0, result.stderr

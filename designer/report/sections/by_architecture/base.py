@@ -20,7 +20,6 @@ from designer.report.sections.inventory.products import product_names
 from designer.report.sections.inventory.storage import storage_section
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.topics import Topic
-from designer.runbook.steps import FORCE_STORAGE
 
 _BETWEEN_SITES = frozenset(
     (
@@ -65,7 +64,8 @@ class ArchitectureWriter(ABC):
         "witness": msg("an additional quorum vote that belongs to no node; it breaks a tie between the nodes"),
     }
     forcing_advice = msg("Forcing quorum should be reserved to named administrators.")
-    repair_procedure: Text = FORCE_STORAGE
+    has_repair_procedure = True
+    """Whether the runbook's manual recovery of the storage also applies after a repair."""
     link_purpose = msg("for replication")
     """What a network link between the sites is ordered for."""
     backup_advice: tuple[Message, ...] = ()

@@ -8,7 +8,7 @@ from designer.assessment.recovery import Means
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text
 from designer.infrastructure.backup.plan import backup_plan
-from designer.infrastructure.two_clusters.clusters import is_single_host
+from designer.infrastructure.two_clusters.clusters import is_plain_host, is_single_host
 from designer.model.design import Design
 from designer.report.clusters import servers_text
 from designer.report.content import Text
@@ -21,7 +21,6 @@ from designer.report.sections.by_architecture.cluster_texts import (
     servers_scope,
 )
 from designer.report.sections.topics import Topic
-from designer.runbook.steps import is_plain_host
 
 
 class OneSiteWriter(ArchitectureWriter):

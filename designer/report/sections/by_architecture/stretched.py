@@ -40,7 +40,7 @@ _REVERSAL: dict[str, Message] = {
 
 class StretchedWriter(ArchitectureWriter):
     usual_title = msg("Two-site failover cluster")
-    repair_procedure = "–"  # the storage procedure forces copies online and repairs nothing
+    has_repair_procedure = False  # the storage procedure forces copies online and repairs nothing
     view_captions: ClassVar[dict[View, Message]] = {
         View.NETWORK: msg("Network view: switches, ports, teams and routes"),
         View.STORAGE: msg("Storage view: paths, volumes and their copies"),

@@ -4,9 +4,7 @@ from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.products import products_of
-from designer.runbook.procedures.offline_return import switched_manually
-from designer.runbook.products.by_kind import storage_steps
-from designer.runbook.provisioning.groups import automatic_failback_names
+from designer.resilience.failover.failback import automatic_failback_names, switched_manually
 
 
 def stretched_failback(assessment: Assessment) -> Message:
@@ -15,9 +13,10 @@ def stretched_failback(assessment: Assessment) -> Message:
 
 
 def _resync(design: Design) -> Message:
-    resumes = all(product.resumes for product in products_of(design))
-    recovery_steps = [step for kind in storage_steps(design) for step in kind.recover(design, design.luns)]
-    if recovery_steps or not resumes:
+    products = products_of(design)
+    arbitrations = [product.arbitration for product in products if product.arbitration]
+    stops_after_failover = any(not arbitration.resumes_after_failover for arbitration in arbitrations)
+    if stops_after_failover or not all(product.resumes for product in products):
         return msg(
             "After the repair, the servers rejoin and an administrator resumes any replication that has stopped."
         )

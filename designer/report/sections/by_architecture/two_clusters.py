@@ -7,7 +7,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.takeover_texts import services_text
 from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import exact_duration_text
-from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_single_host
+from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster, is_plain_host, is_single_host
 from designer.infrastructure.two_clusters.sizing import production_vms
 from designer.model.design import Design
 from designer.model.services import partnered_ids
@@ -39,7 +39,6 @@ from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.topics import Topic
 from designer.resilience.evaluation.name_lists import named
-from designer.runbook.steps import is_plain_host
 
 
 class TwoClustersWriter(ArchitectureWriter):

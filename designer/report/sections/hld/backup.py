@@ -13,7 +13,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_as
 from designer.base.units import US_PER_S, exact_duration_text, gib_text, percent_text, rate_text
 from designer.editing.requirements.backup_texts import retention_text
 from designer.infrastructure.backup.mirrors import mirrors_of
-from designer.infrastructure.backup.plan import BackupPlan, backup_plan
+from designer.infrastructure.backup.plan import BackupPlan, backup_plan, repository_name
 from designer.infrastructure.backup.restore import Restore, estimate_text, largest_vm_restore
 from designer.infrastructure.backup.sizing import MOST_FITTED_GIB
 from designer.model.backup import BackupPolicy
@@ -25,7 +25,6 @@ from designer.report.content import Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
 from designer.report.sections.topics import Topic, topics_table
-from designer.runbook.restores import repository_name
 
 
 def backup_chapter(evidence: Evidence) -> Section | None:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from math import fsum
 
-from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences, with_aside
 from designer.base.units import gib_text, rate_text
 from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
@@ -40,7 +40,7 @@ def implementation_chapter(evidence: Evidence) -> Section | None:
 def implementation_section(variant: AnalysedDesign) -> Section | None:
     """Return None for a design without nodes."""
     design = variant.design
-    plan = phases(design, variant.migration)
+    plan = phases(design)
     if not plan:
         return None
     all_waves = waves(design)
@@ -62,8 +62,9 @@ def implementation_section(variant: AnalysedDesign) -> Section | None:
 def _phases_table(plan: Sequence[ImplementationPhase]) -> Table:
     table = TableBuilder(plan)
     table.add(msg("Phase"), lambda phase: Cell(phase.name, strong=True), share=0.1, least=72)
+    table.add(msg_in("who does it", "Who"), lambda phase: phase.who, share=0.1, least=56)
     table.add(msg("What is done"), lambda phase: phase.work, share=5)
-    table.add(msg("Exit criteria"), lambda phase: phase.exit_criteria, share=4)
+    table.add(msg("Complete when"), lambda phase: phase.exit_criteria, share=4)
     return table.build(msg("Phases from ordering to hand-over"), name="phases")
 
 

@@ -28,7 +28,7 @@ from designer.report.content import Bullets, Paragraph, Section
 from designer.report.left_out import backup_item_names, has_own_items
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.services import group_witness_text
-from designer.runbook.provisioning.encryption import encrypts_migrations
+from designer.resilience.network.migration_options import encrypts_migrations
 
 
 def operating_needs(design: Design) -> Iterator[tuple[Message, Message]]:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from math import ceil
 
 from designer.base.texts import as_message, msg, msg_in, sentences
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
 from designer.model.labels.choice_labels import phrase_of_choice
 from designer.model.labels.network_names import CLIENTS_SUBNET, guest_vlan_text, name_service_texts
@@ -17,7 +18,6 @@ from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, 
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import name_ranges
 from designer.report.sections.lld.hosts import vlan_text
-from designer.runbook.steps import is_plain_host
 
 _NETWORKS_ABREAST = 5
 _MOST_LISTED = 8

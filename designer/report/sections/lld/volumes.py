@@ -10,13 +10,13 @@ from designer.base.texts import Message, msg, sentences
 from designer.infrastructure.storage.capacity.logs import logs_by_volume, raw_logs
 from designer.infrastructure.storage.lookup import kind_of, pool_of
 from designer.infrastructure.storage.volumes import planned_owners
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.report.appendices import LONG_ROWS
 from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Cell, Table, Text
-from designer.runbook.provisioning.prerequisites import THIN_LUNS
-from designer.runbook.steps import is_plain_host
+lazy from designer.runbook.provisioning.prerequisites import THIN_LUNS
 
 _GIB_PER_UNIT_KIB = 4096
 """NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""

@@ -17,13 +17,13 @@ from designer.assessment.worst_case_texts import event_name
 from designer.base.texts import Message, capitalised, msg, msg_n, with_full_stop
 from designer.base.units import duration_text, microseconds
 from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
 from designer.model.tiers import ranked_tiers
 from designer.model.unknowns import has_unknown_failover
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.need import count_for_site_loss
-from designer.runbook.steps import is_plain_host
 
 
 def as_sentence(headline: Message | None) -> Message | None:

@@ -7,11 +7,11 @@ from designer.assessment.targets import tier_text
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text
 from designer.infrastructure.storage.racks import SiteText
+from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
 from designer.model.labels.role_texts import has_only_vms, role_counts
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import ranked_tiers, tier_groups, tier_of, tier_targets
-from designer.runbook.steps import is_plain_host
 
 
 def needed_case(design: Design) -> FailureCase:

@@ -3,11 +3,11 @@
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.engine.typical_migration import typical_migration
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.vm_generation import vm_generation
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.runbook.acceptance.migration import typical_migration
 from designer.runbook.assemble import assemble
 from designer.runbook.timing.rehearsal import ends_of, simulate_evacuation
 from designer.runbook.writers.markdown import markdown

@@ -1,4 +1,4 @@
-"""The implementation chapter: phases from the runbook and the test plan, and waves with times from arithmetic."""
+"""The implementation chapter: phases that agree with the test plan, and waves with times from arithmetic."""
 
 import pytest
 
@@ -99,8 +99,8 @@ def test_a_backup_policy_is_set_up_once_in_build(make) -> None:
     (step,) = (step for procedure in building for step in procedure.steps if str(step.title) == "Set up the backup")
 
     assert "immutable for 14 days" in str(step.points[2])
-    assert "Set up the backup." in str(phases(design, None)[1].work)
-    assert "backup" not in str(phases(make(), None)[1].work)
+    assert "backup" in str(phases(design)[1].work)
+    assert "backup" not in str(phases(make())[1].work)
 
 
 def test_without_tiers_the_priorities_make_the_waves_and_other_roles_are_in_none() -> None:
@@ -125,7 +125,7 @@ def test_a_size_that_nobody_entered_is_marked_as_assumed() -> None:
 def test_a_design_without_vms_has_no_move_and_one_without_nodes_no_chapter() -> None:
     design = built(Blueprint(1, 1, vms=0))
 
-    assert [str(phase.name) for phase in phases(design, None)] == ["Order", "Build", "Test", "Hand over"]
+    assert [str(phase.name) for phase in phases(design)] == ["Order", "Build", "Test", "Hand over"]
     assert "batch" not in text_of(design)
     assert implementation_section(studied(Design(id="empty", label="Empty"))) is None
 
@@ -137,19 +137,34 @@ def test_the_phases_are_true_of_each_architecture_and_product() -> None:
 
     assert "replica" not in one_site.lower()
     assert "standby" not in (one_site + storage_replica).lower()
-    assert "Build and validate HVSTANDBY." in two_clusters
-    assert "Fail over to the standby site and back." in two_clusters
-    assert "Every replicated VM is in the state Replicating" in two_clusters
-    assert "Continuously Replicating" in storage_replica
+    assert "a cluster at each site" in two_clusters
+    assert "to the other site and back" in two_clusters
+    assert "in sync" in storage_replica
+
+
+def test_each_phase_says_who_does_it() -> None:
+    table = implementation_section(studied(single_site())).blocks[1]
+
+    assert [cells_of(row)[1] for row in table.rows] == ["You", "Supplier", "Together", "Together", "Supplier"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("make", [single_site, replicated, lambda: single_site(1), lambda: mirrored(2, 4000)])
+def test_the_test_phase_names_what_the_test_plan_has(make) -> None:
+    variant = studied(make())
+    work = str(phases(variant.design)[2].work)
+    tested = {test.event.partition(":")[0] for test in variant.planned_tests}
+
+    for words, kind in (("a server", "node"), ("a drive", "drive"), ("a switch", "switch"), ("a whole site", "site")):
+        assert (words in work) == (kind in tested), words
+    assert ("planned move" in work) == bool(tested & {"site-move", "planned-failover"})
 
 
 def test_a_single_host_builds_no_cluster() -> None:
     text = text_of(single_site(1, vms=2))
 
-    assert "Install Hyper-V." in text
-    assert "Every VM is running." in text
+    assert "Hyper-V" in text
     assert "cluster" not in text
-    assert "Live migrate" not in text
 
 
 def test_owned_servers_and_a_missing_inventory_are_said() -> None:
