@@ -72,7 +72,7 @@ def latency_limits(design: Design) -> LatencyLimits:
         if all(are_carried):
             lan = storage
         elif any(are_carried) or expected_us <= storage.rtt_us:  # a LAN that is slower today takes another way
-            text = msg("At most {rtt} on the LAN too.", rtt=milliseconds_text(storage.rtt_us))
+            text = msg("The limit of {rtt} also applies to the LAN.", rtt=milliseconds_text(storage.rtt_us))
             lan = LatencyLimit(storage.rtt_us, text, storage.is_assumed)
 
     lan = _migration_limit(design, expected_us, lan.rtt_us) or lan
@@ -106,7 +106,10 @@ def _migration_limit(design: Design, expected_us: int, ceiling_us: int) -> Laten
         else:
             failing = middle
     most_us = max(passing * _STEP_US, expected_us)
-    text = msg("At most {rtt} on the LAN keeps live migration within its time limits.", rtt=milliseconds_text(most_us))
+    text = msg(
+        "The LAN needs a latency of at most {rtt}, so that live migration stays within its time limits.",
+        rtt=milliseconds_text(most_us),
+    )
     return LatencyLimit(most_us, text, is_assumed=True)
 
 
@@ -162,7 +165,13 @@ def _write_limits(design: Design) -> Iterator[LatencyLimit]:
             continue
         values = {"rtt": milliseconds_text(most_us), "time": milliseconds_text(round(budget.bound_ms * US_PER_MS))}
         if budget.is_bound_assumed:
-            text = msg("At most {rtt} for replication keeps a write within the assumed budget of {time}.", **values)
+            text = msg(
+                "Replication needs a latency of at most {rtt}, so that a write takes no longer than the assumed "
+                "limit of {time}.",
+                **values,
+            )
         else:
-            text = msg("At most {rtt} for replication keeps a write within its target of {time}.", **values)
+            text = msg(
+                "Replication needs a latency of at most {rtt}, so that a write meets its target of {time}.", **values
+            )
         yield LatencyLimit(most_us, text, budget.is_bound_assumed)

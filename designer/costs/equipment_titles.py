@@ -5,7 +5,8 @@ from collections.abc import Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import gib_text, rate_text
-from designer.model.array import Array, model_name
+from designer.infrastructure.storage.capacity.usage import log_volumes
+from designer.model.array import Array, DriveKind, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkRole
 from designer.model.node import Node
@@ -28,6 +29,11 @@ from designer.planning.sizing.listed import is_listed_array, is_listed_server
 
 _FIBRE_CHANNEL = "Fibre Channel"
 _NO_MODEL = "SAN"
+_DRIVES = {
+    DriveKind.FLASH: msg("all-flash (SSD)"),
+    DriveKind.HYBRID: msg("flash and hard disks"),
+    DriveKind.HARD_DISKS: msg("hard disks"),
+}
 
 
 def cpu_family_text(design: Design, node: Node) -> Message | str:
@@ -56,6 +62,7 @@ def array_text(design: Design, array: Array) -> Message:
         msg("Array") if is_named_by_list else msg("Array {model}", model=model_text(array)),
         msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
         msg("capacity unknown") if is_capacity_unknown(design, array) else capacity,
+        *_array_drives(design, array),
         *_array_interfaces(design, array),
         msg("licensed for active-active replication") if includes_mirroring(design, array.id) else None,
     )
@@ -86,6 +93,16 @@ def fabric_switch_text(design: Design, alike: Sequence[FabricSwitch]) -> Message
         rate_text(max(switch.rate_mbit for switch in alike)),
         msg("with long-distance buffer credits and licence") if needs_long_distance_mode(design) else None,
     )
+
+
+def _array_drives(design: Design, array: Array) -> Iterator[Message]:
+    """Name the kind of drives. Microsoft wants the logs of Storage Replica on flash, whatever holds the data."""
+    kind = array.known_drive_kind
+    if kind is None:
+        return
+    yield _DRIVES[kind]
+    if kind is not DriveKind.FLASH and not array.owned and array.id in log_volumes(design):
+        yield msg("with flash for the logs of Storage Replica")
 
 
 def _array_interfaces(design: Design, array: Array) -> Iterator[Message]:

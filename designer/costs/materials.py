@@ -89,6 +89,7 @@ def arrays(design: Design) -> tuple[Lot[Array], ...]:
             array.model,
             array.usable_gib is None,
             ordered_gib(design, array),
+            array.known_drive_kind,
             array.storage_processors,
             array.preset,
             holds_only_survivors(design, array),

@@ -50,6 +50,14 @@ class ReplicationLicence(StrEnum):
     SRDF_METRO = "srdf-metro"
 
 
+class DriveKind(StrEnum):
+    """The drives that hold an array's data."""
+
+    FLASH = "flash"
+    HYBRID = "hybrid"
+    HARD_DISKS = "hard-disks"
+
+
 class Array(Frozen):
     """A storage array. MirrorView/S needs ``write_intent_log``.
 
@@ -62,6 +70,7 @@ class Array(Frozen):
     family: ArrayFamily = ArrayFamily.CLARIION
     model: str = Field(default="CX4-240", max_length=80)
     usable_gib: int | None = Field(default=None, ge=0, le=1 << 40)
+    drive_kind: DriveKind | None = None
     storage_processors: int = Field(default=2, ge=1, le=64)
     host_ports: int = Field(default=4, ge=1, le=64)
     wwpns: Wwpns = ()
@@ -73,6 +82,11 @@ class Array(Frozen):
     planned_gib: Annotated[int, INDIVIDUAL] = Field(default=0, ge=0, le=1 << 50)
     """The capacity that sizing plans for. It counts while no ``usable_gib`` is entered."""
     set_values: SetValues = ()
+
+    @property
+    def known_drive_kind(self) -> DriveKind | None:
+        """The kind that was entered, or else flash for an array to buy. That of an owned array is not assumed."""
+        return self.drive_kind or (None if self.owned else DriveKind.FLASH)
 
     @property
     def has_unknown_capacity(self) -> bool:
@@ -205,7 +219,7 @@ class ConsistencyGroup(Frozen):
     name: str = Field(min_length=1, max_length=120)
 
 
-ARRAY_MODEL_FIELDS = ("family", "model", "preset", "storage_processors", "host_ports")
+ARRAY_MODEL_FIELDS = ("family", "model", "preset", "drive_kind", "storage_processors", "host_ports")
 """The fields that come with an array's model."""
 
 

@@ -20,10 +20,12 @@ def drive_size_text(drive_gib: int) -> Message:
 
 
 def drive_text(node: Node) -> Message:
-    """``1.92 TB NVMe SSD``. The interface of an owned drive, or one of an unusual size, is not known."""
+    """``1.92 TB NVMe SSD``. The kind of an owned drive is not known, nor the interface of an unusual size."""
     size = drive_size_text(node.drive_gib)
-    if node.owned or _sold_tb(node.drive_gib) is None:
+    if node.owned:
         return msg("{size} drive", size=size)
+    if _sold_tb(node.drive_gib) is None:
+        return msg("{size} SSD", size=size)
     interface = "SAS" if node.hardware_era in _SAS_ERAS else "NVMe"
     return msg("{size} {interface} SSD", size=size, interface=interface)
 

@@ -25,5 +25,5 @@ def thin_sizing_text(design: Design) -> Message | None:
         ratio = DATA_REDUCTION.text(requirements.data_reduction)
         lines.append(msg("A data reduction of {ratio} is assumed, and snapshots are not counted.", ratio=ratio))
     else:
-        lines.append(msg("Snapshots and data reduction are not counted."))
+        lines.append(msg("The capacity includes no space for snapshots, and assumes no data reduction."))
     return sentences(*lines)

@@ -47,6 +47,7 @@ class Chapter(StrEnum):
     ASSUMPTIONS = "assumptions"
     ALL_CHANGES = "all-changes"
     GLOSSARY = "glossary"
+    VMS = "vms"
     INSTALLED_STATE = "installed-state"
     INSTALLATION = "installation"
     VALIDATION = "validation"
@@ -96,6 +97,7 @@ _TITLES = {
     Chapter.ASSUMPTIONS: msg("Modelling assumptions"),
     Chapter.ALL_CHANGES: msg("Full list of changes"),
     Chapter.GLOSSARY: msg("Glossary"),
+    Chapter.VMS: msg("Appendix: Virtual machines"),
     Chapter.INSTALLED_STATE: msg("Design and installed state"),
     Chapter.INSTALLATION: msg("Installation register"),
     Chapter.VALIDATION: msg("Validation record"),
@@ -137,6 +139,7 @@ _CHAPTERS = {
         Chapter.ASSUMPTIONS,
         Chapter.ALL_CHANGES,
         Chapter.GLOSSARY,
+        Chapter.VMS,
     ),
     Profile.LLD: (
         Chapter.VARIANTS,

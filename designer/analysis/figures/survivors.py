@@ -182,6 +182,7 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "model",
     "usable_gib",
     "planned_gib",
+    "drive_kind",
     "storage_processors",
     "write_intent_log",
     "licences",

@@ -41,7 +41,7 @@ def capacity_subjects(design: Design) -> dict[RowId, Message]:
     return {
         RowId.MEMORY: memory_subject(design),
         RowId.CPU: msg("vCPUs per core after a failure"),
-        RowId.DISK: msg("Disk space used"),
+        RowId.DISK: msg("Space used on the fullest volume"),
     }
 
 

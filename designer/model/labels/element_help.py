@@ -128,6 +128,12 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "Array.usable_gib": Meaning(
         msg("Capacity available for LUNs after RAID and spares. Empty: as much as its volumes need.")
     ),
+    "Array.drive_kind": Meaning(
+        msg(
+            "The drives that the bill asks for. Unless you choose, a new array has flash, and the bill says nothing "
+            "of an owned array's drives. The choice changes no estimate."
+        )
+    ),
     "Array.storage_processors": Meaning(
         msg("The array's controllers. A single controller is a single point of failure."), standing=TO_VERIFY
     ),

@@ -118,6 +118,7 @@ _LABELS: dict[str, Message] = {
     "domino": msg("Domino mode"),
     "downtime_target_ms": msg("Pre-copy downtime target"),
     "drive_gib": msg("Drive size"),
+    "drive_kind": msg("Kind of drives"),
     "drives": msg("Pool drives"),
     "dynamic": msg("Dynamic quorum"),
     "edition": msg("Edition"),

@@ -1,9 +1,10 @@
-"""The stated cost as a sentence, and the indicative budget as the table that follows the bill."""
+"""The stated cost as a sentence, and the indicative budget in the parts that follow the bill."""
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
-from designer.report.content import Align, Cell, Column, Row, Table, highlighted
+from designer.report.content import Align, Block, Cell, Column, Look, Paragraph, Table, highlighted
 from designer.report.stated_cost import CostForm, CostSum, StatedCost
+from designer.report.wording.names import note_name
 
 
 def cost_sentence(cost: StatedCost) -> Message:
@@ -25,21 +26,36 @@ def budget_sentence(budget: StatedCost) -> Message:
     return sentence
 
 
-def budget_table(budget: StatedCost) -> Table:
-    """Lead from the bill's priced items to the budget."""
+def budget_blocks(budget: StatedCost) -> tuple[Block, ...]:
+    """Divide the budget into the purchase and the yearly cost. A table leads to it from the bill's priced items."""
     currency = budget.currency
-    sums = (budget.purchase, budget.yearly, budget.total)
-    rows: list[Row] = []
-    if budget.total.priced:
-        rows.append((msg("Priced items"), *(_sum_cell(CostSum(part.priced), currency) for part in sums)))
-        rows.append((msg("Estimate for the rest"), *(_sum_cell(CostSum(0, part.estimated), currency) for part in sums)))
-    ranges = [Cell(part.text(currency), strong=True) for part in sums]
-    rows.append(highlighted(Cell(msg("Indicative budget"), strong=True), *ranges))
+    note = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
+    if not budget.total.priced:
+        return Paragraph(_parts_text(budget), name="budget"), Paragraph(note, Look.NOTE, name=note_name("budget"))
 
+    sums = (budget.purchase, budget.yearly, budget.total)
+    ranges = [Cell(part.text(currency), strong=True) for part in sums]
+    rows = (
+        (msg("Priced items"), *(_sum_cell(CostSum(part.priced), currency) for part in sums)),
+        (msg("Estimate for the rest"), *(_sum_cell(CostSum(0, part.estimated), currency) for part in sums)),
+        highlighted(Cell(msg("Indicative budget"), strong=True), *ranges),
+    )
     titles = (PURCHASE, EACH_YEAR, msg_n("Over {n} year", "Over {n} years", budget.years))
     columns = (Column(msg("Item")), *(Column(title, Align.RIGHT) for title in titles))
-    note = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
-    return Table(msg("Indicative budget"), columns, tuple(rows), note, whole=True, name="budget")
+    return (Table(msg("Indicative budget"), columns, rows, note, whole=True, name="budget"),)
+
+
+def _parts_text(budget: StatedCost) -> Message:
+    purchase, yearly = budget.purchase.text(budget.currency), budget.yearly.text(budget.currency)
+    if not budget.yearly.estimated:
+        return msg("The budget allows {purchase} for the purchase.", purchase=purchase)
+    if not budget.purchase.estimated:
+        return msg("The budget allows {yearly} a year for running costs.", yearly=yearly)
+    return msg(
+        "The budget allows {purchase} for the purchase, and {yearly} a year for running costs.",
+        purchase=purchase,
+        yearly=yearly,
+    )
 
 
 def _sum_cell(amount: CostSum, currency: str) -> Message | str:

@@ -3,7 +3,7 @@
 import re
 
 from designer.assets.translations import others_than
-from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences, with_commas, with_full_stop
 from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
@@ -16,7 +16,7 @@ from designer.report.content import (
     Column,
     Cover,
     PageBreak,
-    Row,
+    Paragraph,
     Section,
     Table,
     TableOfContents,
@@ -28,6 +28,7 @@ from designer.report.issued import issued_versions
 from designer.report.profile import Profile, number_for
 from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.single_rows import ended
 from designer.report.terms import STATUS, date_text
 from designer.report.versions.history import changed_recommendation
 from designer.resilience.evaluation.name_lists import abbreviated_list
@@ -65,12 +66,6 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
 
 def control_section(evidence: Evidence, date: Text, fingerprint: str) -> Section:
     """The revision history and the approvals; the cover has the document's identity."""
-    revisions = (
-        Column(msg("Version")),
-        Column(msg("Date")),
-        Column(msg("Author")),
-        Column(msg_in("column", "Change"), share=3),
-    )
     approvals = (
         Column(msg("Review and approval"), share=2),
         Column(msg_in("person", "Name"), share=2, least=110),
@@ -78,10 +73,14 @@ def control_section(evidence: Evidence, date: Text, fingerprint: str) -> Section
         Column(msg("Signature"), least=130),
     )
     signatures = tuple((role, _ROOM_TO_SIGN, "", "") for role in (msg("Reviewed by"), msg("Approved by")))
-    origin = msg("The fingerprint {fingerprint} changes with the project's data and settings.", fingerprint=fingerprint)
+    origin = msg(
+        "The fingerprint {fingerprint} identifies the design data and the settings from which this document"
+        " was written.",
+        fingerprint=fingerprint,
+    )
     blocks: tuple[Block, ...] = (
         *_sign_off_warning(evidence),
-        Table(msg("Revision history"), revisions, _revisions(evidence, date), name="revisions"),
+        _revision_history(evidence, date),
         Table(msg("Approval of this version"), approvals, signatures, origin if fingerprint else "", name="approval"),
     )
     return Section(msg("Document control"), blocks, plain=True)
@@ -148,7 +147,23 @@ def _identity(details: DocumentDetails, profile: Profile, date: Text) -> tuple[t
     )
 
 
-def _revisions(evidence: Evidence, date: Text) -> tuple[Row, ...]:
+def _revision_history(evidence: Evidence, date: Text) -> Table | Paragraph:
+    title, rows = msg("Revision history"), _revisions(evidence, date)
+    if len(rows) == 1:
+        version, day, author, change = (None if text == "–" else text for text in rows[0])
+        identity = with_commas(msg("Version {name}", name=version) if version else None, day, author)
+        text = sentences(ended(identity) if version or day or author else None, ended(change) if change else None)
+        return Paragraph(text, label=with_full_stop(title), name="revisions")
+    columns = (
+        Column(msg("Version")),
+        Column(msg("Date")),
+        Column(msg("Author")),
+        Column(msg_in("column", "Change"), share=3),
+    )
+    return Table(title, columns, rows, name="revisions")
+
+
+def _revisions(evidence: Evidence, date: Text) -> tuple[tuple[Text, ...], ...]:
     """List the entered revisions and the issued versions, and then this document if it is neither."""
     details = evidence.project.document
     versions = issued_versions(evidence.project)

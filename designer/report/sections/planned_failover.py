@@ -75,7 +75,9 @@ def _cautions(design: Design) -> list[Message]:
     """Name the VMs for which the table does not hold."""
     cautions = []
     if clusters_of(design).settings.changes_addresses:
-        cautions.append(msg("A VM that depends on static DNS records or firewall rules is unreachable until the end."))
+        cautions.append(
+            msg("A VM that depends on static DNS records or firewall rules is unreachable until all VMs have moved.")
+        )
     if backup_names(design, design.vms):
         cautions.append(msg("VMs that are restored from backup are not moved."))
     return cautions

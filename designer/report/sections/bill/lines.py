@@ -97,7 +97,10 @@ class BillLine(Struct, frozen=True):
 
 
 def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Message, list[BillLine]]:
-    """Return the lines under their headings. ``in_detail`` names each link, and says how the licences are counted."""
+    """Return the lines under their headings.
+
+    ``in_detail`` adds the cables, names each link, and says how the licences are counted.
+    """
     pricing = Pricing(design, prices)
     groups: dict[Message, list[BillLine]] = {heading: [] for heading in _HEADINGS}
     of_cluster = listed_parts(design)
@@ -111,7 +114,7 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
         heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
         groups[heading] += [_marked(line, cost) for line in _lines_of(design, cost, in_detail=in_detail)]
     # Cables can be priced only as the architect's own items, so beside such items our lines might repeat them.
-    if not has_own_items(billed_costs(design, prices)):
+    if in_detail and not has_own_items(billed_costs(design, prices)):
         groups[_CABLES] += _cable_lines(design)
     return {heading: lines for heading, lines in groups.items() if lines}
 
@@ -144,7 +147,7 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
         )
         return (line,)
     if part.kind == WITNESS_LINK:
-        what = msg("The site's WAN or internet access to the witness, through the client's core network")
+        what = msg("WAN or internet access from the site to the witness, through your core network")
         part_line = replace(part_line, remark=what)
     return (replace(part_line, is_name_enough=cost.listing.is_name_of(part.title)),)
 

@@ -52,7 +52,7 @@ def bill_table(
         rows.append(layout.sums(cost))
         if closing := _closing_text(cost, stated):
             rows.append(GroupRow(closing, is_total=True))
-    note = sentences(first_note, bill_note(design, cost))
+    note = sentences(first_note, bill_note(design, cost, in_detail=in_detail))
     return Table(msg("Equipment, links and licences"), layout.columns(), tuple(rows), note, name="bill")
 
 
@@ -61,30 +61,32 @@ def total_title(cost: CostFigure | None) -> Message:
     return marked_as_example(title) if cost is not None and cost.is_example else title
 
 
-def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
+def bill_note(design: Design, cost: CostFigure | None, *, in_detail: bool = True) -> Message | None:
     """Return the note under the bill: remarks on its scope, and on missing prices."""
     remarks = (
         recovery_rights_text(design),
         pool_hardware_text(design),
-        _cables_text(design) if has_own_items(cost) else _accessories_text(design),
+        msg("The low-level design lists the cables.") if local_cables(design) and not in_detail else None,
+        _cables_text(design, in_detail=in_detail) if has_own_items(cost) else _accessories_text(design),
         None if cost is None else missing_prices(design, cost),
     )
     return sentences(*remarks) if any(remarks) else None
 
 
-def _cables_text(design: Design) -> Message | None:
-    """Count the cables, for a bill in which only the architect's own items can price them."""
+def _cables_text(design: Design, *, in_detail: bool) -> Message | None:
+    """Say that cables may be extra, for a bill in which only the architect's own items can price them."""
     lots = []
     for lot in local_cables(design):
         medium = medium_text(lot.rate_mbit, is_fibre_channel=lot.is_fibre_channel)
         lots.append(msg("{n} × {facts}", n=lot.by_site.total(), facts=medium))
     if not lots:
         return None
-    return msg(
-        "The design needs these cables: {cables}. They are extra unless the bill has a line for them, and so are "
-        "transceivers, patch panels, boot drives and out-of-band management.",
-        cables=with_semicolons(*lots),
+    counted = msg("The design needs these cables: {cables}.", cables=with_semicolons(*lots))
+    extra = msg(
+        "They are extra unless the bill has a line for them, and so are transceivers, patch panels, boot drives and "
+        "out-of-band management."
     )
+    return sentences(counted if in_detail else None, extra)
 
 
 def _accessories_text(design: Design) -> Message | None:

@@ -30,8 +30,8 @@ _SHARE = msg("with a file share witness")
 
 def cluster_scope(design: Design) -> Message:
     return msg(
-        "This document covers the failover cluster {name} for {vms}: its nodes at {sites}, their storage, the "
-        "networks between them, and the behaviour of the whole when a part fails.",
+        "This document describes the failover cluster {name} for {vms}. It covers the servers at {sites}, "
+        "their storage and networks, and how the cluster recovers from failures.",
         name=design.cluster.name,
         vms=role_counts(design.vms, spelled_out=True),
         sites=tuple(site.name for site in design.sites if design.nodes_in(site.id)),
@@ -40,8 +40,8 @@ def cluster_scope(design: Design) -> Message:
 
 def servers_scope(design: Design) -> Message:
     return msg(
-        "This document covers {systems} for {vms}: the servers, their storage and networks, and the behaviour of "
-        "the whole when a part fails.",
+        "This document describes {systems} for {vms}. It covers the servers, their storage and networks, "
+        "and how they recover from failures.",
         systems=tuple(cluster_at_site(cluster) for cluster in each_cluster(design) if cluster.nodes),
         vms=role_counts(design.vms, spelled_out=True),
     )

@@ -96,8 +96,14 @@ class StretchedWriter(ArchitectureWriter):
 
     def services(self, design: Design) -> Iterable[tuple[Text, Message]]:
         need = SiteText(
-            msg("For each site, a domain controller with DNS outside the cluster that outlives the other site."),
-            msg("For each rack, a domain controller with DNS outside the cluster that outlives the other rack."),
+            msg(
+                "Each site needs a domain controller with DNS that runs outside the cluster and does not depend on "
+                "the other site."
+            ),
+            msg(
+                "Each rack needs a domain controller with DNS that runs outside the cluster and does not depend on "
+                "the other rack."
+            ),
         )
         return (name_services_need(design, need.in_document(design)),)
 

@@ -39,7 +39,10 @@ _LIMITS = {
     "vm-limits": msg("Some VMs need changes before they can run. The figures assume that these are made."),
     "dns-update": msg("After a failover, the time to change the VMs' addresses and to update DNS comes on top."),
     "other-replication": msg("The failover times of the replication product are estimates, not its vendor's figures."),
-    "replica-times": msg("VMs fail over one after another, and their replicas are not all from the same moment."),
+    "replica-times": msg(
+        "VMs fail over one after another. Each VM replicates on its own, so their replicas may be from "
+        "different moments."
+    ),
     "replica-partition": msg(
         "Microsoft states that synchronous replication loses no data. We cautiously assume that seconds of data can "
         "be lost if all links between the sites fail at once; test this before production."
@@ -64,7 +67,9 @@ def assumptions_section(assessment: Assessment) -> Section | None:
     if design.cluster.targets.availability_percent is not None:
         rows += tuple(_reliability(assessment))
     columns = (Column(msg("Assumption"), share=3), Column(msg("Value"), Align.RIGHT, share=2))
-    opening = msg("The figures in this document are estimates that rest on these assumptions, not measurements.")
+    opening = msg(
+        "The figures in this document are estimates, not measurements. They rest on the following assumptions."
+    )
     conclusion = Paragraph(opening, name="conclusion")
     values = Table(msg("Assumed values"), columns, rows, name="values")
     limits = Bullets(_limits(design), name="limits")
@@ -86,10 +91,10 @@ def _load_text(design: Design) -> Message:
     """Say which figures are for today's load, and which include the planned growth."""
     plan = backup_plan(design)
     if plan is None or not plan.load.growth_percent:
-        return msg("Recovery times and the counts of VMs that stay off hold for today's load.")
+        return msg("Recovery times, and the number of VMs that stay off, are calculated for today's load.")
     return msg(
-        "Failover times and the counts of VMs that stay off hold for today's load. The times of backups and restores "
-        "include {growth} growth.",
+        "Failover times, and the number of VMs that stay off, are calculated for today's load. Backup and "
+        "restore times include {growth} growth.",
         growth=percent_text(plan.load.growth_percent),
     )
 
@@ -123,9 +128,9 @@ def _backup(design: Design) -> Iterator[Topic]:
     is_listed = _assumes_change_rate(design) and round(change_percent, 1) == USUAL_CHANGE_PERCENT
     if not is_listed:
         yield msg("Data that changes between two backups"), percent_text(change_percent, 1)
-    yield msg("Reduction of the backups' size"), msg("{value}:1", value=_short(policy.reduction))
+    yield msg("Data reduction in the backups"), msg("{value}:1", value=_short(policy.reduction))
     if any(vm.used_disk_gib is None for vm in design.vms):
-        yield msg("Used share of the disks, where it is unknown"), percent_text(policy.used_percent)
+        yield msg("Disk space in use, where it is not known"), percent_text(policy.used_percent)
 
 
 def _times(assessment: Assessment) -> Iterator[Topic]:
@@ -139,7 +144,7 @@ def _times(assessment: Assessment) -> Iterator[Topic]:
             yield titles[name], exact_duration_text(getattr(timings, name) * US_PER_MS)
     if (switch := assessment.site_switch) is not None and switch.is_live:
         fastest = max(vm.dirty_mib_s for vm in design.vms)
-        yield msg("Memory that a VM changes during live migration, at most"), throughput_text(fastest)
+        yield msg("Memory change rate per VM, at most"), throughput_text(fastest)
         if percent := saving_percent(design):
             transport = name_of_choice(transport_of(design))
             yield msg("Copy time that live migration saves ({transport})", transport=transport), percent_text(percent)

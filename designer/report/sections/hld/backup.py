@@ -25,6 +25,7 @@ from designer.report.content import Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
 from designer.report.sections.topics import Topic, topics_table
+from designer.report.single_rows import table_or_sentence
 
 
 def backup_chapter(evidence: Evidence) -> Section | None:
@@ -40,7 +41,7 @@ def backup_chapter(evidence: Evidence) -> Section | None:
     blocks = (
         Paragraph(_opening(design, plan), name="conclusion"),
         topics_table(msg("Topic"), msg("Design"), topics, caption=msg("The backup and its size"), name="sizing"),
-        _restores_table(assessment, plan, table),
+        table_or_sentence(_restores_table(assessment, plan, table)),
     )
     return Section(Chapter.BACKUP.heading, blocks)
 
@@ -85,7 +86,7 @@ def _topics(design: Design, plan: BackupPlan) -> Iterator[Topic]:
     yield msg("Daily job"), _daily_time(plan.job_s, policy.backup_window_s)
     if plan.copy:
         first_copy = msg(
-            "First copy: {time}, over a link of {rate}.",
+            "The first copy takes {time} over a link of {rate}.",
             time=estimate_text(plan.first_copy_s),
             rate=rate_text(plan.link_mbit),
         )
@@ -123,7 +124,7 @@ def _capacity(plan: BackupPlan) -> Message:
     if plan.policy.owned:
         order = msg("Check that the existing backup has this capacity; none is bought.")
     caveat = msg("Have the vendor confirm a size for this much data.") if load.today_gib > MOST_FITTED_GIB else None
-    cloning = msg("The size requires block cloning (ReFS or XFS), with which full backups share their blocks.")
+    cloning = msg("This assumes block cloning (ReFS or XFS), which lets full backups share unchanged data.")
     needed = sentences(_needed_space(plan), cloning if plan.policy.block_cloning else None)
     return sentences(needed, order, basis, growth if load.growth_percent else None, caveat)
 
@@ -164,9 +165,9 @@ def _restore_topic(design: Design, plan: BackupPlan, table: RequirementTable) ->
 
 def _after_attack(policy: BackupPolicy) -> Message:
     if policy.clean_up_wait_s is None:
-        return msg("After ransomware, the clean-up and the search for a clean restore point come on top.")
+        return msg("After a ransomware attack, add the time to clean up and to find a clean restore point.")
     return msg(
-        "After ransomware, {time} is allowed for the clean-up, and the search for a clean restore point comes on top.",
+        "After a ransomware attack, we allow {time} to clean up. Add the time to find a clean restore point.",
         time=exact_duration_text(policy.clean_up_wait_s * US_PER_S),
     )
 

@@ -96,9 +96,12 @@ def diversity_text(design: Design, orders: Sequence[CircuitOrder]) -> Message | 
     )
     has_more_than_routes = sum(order.count for order in orders if order.link in between) > len(routes)
     if len(routes) > 1 and has_more_than_routes:
-        return msg("Each kind is spread over the routes, which share no duct, carrier equipment or power.")
+        return msg(
+            "The circuits of each kind must be spread over diverse paths, with no shared duct, carrier "
+            "equipment or power."
+        )
     if len(routes) > 1 or has_own_paths:
-        return msg("Circuits that serve the same purpose share no duct, carrier equipment or power.")
+        return msg("Redundant circuits must take diverse paths, with no shared duct, carrier equipment or power.")
     return None
 
 

@@ -48,7 +48,7 @@ def prerequisites_table(needs: Prerequisites, *, may_be_billed: bool) -> Table:
     """Set ``may_be_billed`` unless the bill is known to have none of the architect's own items."""
     provided_title = msg("You provide what the bill does not list") if may_be_billed else msg("You provide")
     rows: list[Row] = []
-    for title, topics in ((msg("For the items of the bill"), needs.billed), (provided_title, needs.provided)):
+    for title, topics in ((msg("Requirements for suppliers"), needs.billed), (provided_title, needs.provided)):
         if topics:
             rows.append(GroupRow(title))
             rows += topics
@@ -242,6 +242,8 @@ def _witness_and_mediator(design: Design) -> Iterator[_Row]:
             msg("Through the uplinks.")
             if design.is_single_site
             else msg(
-                "From {sites}, through each site's own uplinks, also when all inter-site links are cut.", sites=sites
+                "Access from {sites} must use the site's own uplinks, so that it still works when all inter-site "
+                "links are cut.",
+                sites=sites,
             ),
         )

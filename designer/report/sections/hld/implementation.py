@@ -26,6 +26,7 @@ from designer.report.sections.waves import (
     total_copy_s,
     waves,
 )
+from designer.report.single_rows import table_or_sentence
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _LONGEST_BATCH = msg("Longest batch")
@@ -54,7 +55,7 @@ def implementation_section(variant: AnalysedDesign) -> Section | None:
     if moves:
         about_move = sentences(_window(len(moves)), _copy_rate(design), _too_large(moves), *_protection(design, moves))
         blocks.append(Paragraph(about_move, label=msg("The move."), name="move"))
-        blocks.append(_waves_table(design, all_waves))
+        blocks.append(table_or_sentence(_waves_table(design, all_waves)))
         blocks.append(Paragraph(_way_back(design), label=msg("The way back."), name="way-back"))
     return Section(Chapter.IMPLEMENTATION.heading, tuple(blocks))
 
@@ -71,9 +72,14 @@ def _phases_table(plan: Sequence[ImplementationPhase]) -> Table:
 def _window(vm_count: int) -> Message:
     times = {"window": time_text(WINDOW_S), "copying": time_text(MOST_COPY_S)}
     if vm_count <= MOST_BATCH_VMS:
-        return msg("We assume a maintenance window of {window} for each batch, with {copying} for copying.", **times)
+        return msg(
+            "The VMs move in batches. We assume a maintenance window of {window} for each batch, of which "
+            "copying may take {copying}.",
+            **times,
+        )
     return msg(
-        "We assume a maintenance window of {window} for each batch of up to {count} VMs, with {copying} for copying.",
+        "The VMs move in batches of up to {count}. We assume a maintenance window of {window} for each "
+        "batch, of which copying may take {copying}.",
         count=MOST_BATCH_VMS,
         **times,
     )
@@ -98,9 +104,9 @@ def _protection(design: Design, moves: Sequence[VmMove]) -> Iterator[Message]:
     rate_mbit = replication_mbit(design)
     rate = rate_text(round(rate_mbit))
     if any(move.mirrored_gib for move in moves) and 0 < rate_mbit < copy_mbit(design):
-        yield msg("The mirror limits its copying to {rate}.", rate=rate)
+        yield msg("Copying to a mirrored volume is limited to {rate} by the replication link.", rate=rate)
     if rate_mbit and any(move.replicated_gib for move in moves):
-        yield msg("A VM cannot fail over until its first replication ends, which runs at up to {rate}.", rate=rate)
+        yield msg("A VM can fail over only after its first replication, which runs at up to {rate}.", rate=rate)
 
 
 def _waves_table(design: Design, all_waves: Sequence[MoveWave]) -> Table:
@@ -134,7 +140,7 @@ def _times_s(wave: MoveWave, replication_rate: float) -> dict[Message, float]:
     return {
         msg("Copy time"): total_copy_s(wave.moves),
         _LONGEST_BATCH: max(map(total_copy_s, wave.batches)),
-        msg("Least replication time"): least_time_s(replicated_gib, replication_rate),
+        msg("First replication, at best"): least_time_s(replicated_gib, replication_rate),
     }
 
 
@@ -147,11 +153,11 @@ def _copy_rate(design: Design) -> Message:
 
 
 def _way_back(design: Design) -> Message:
-    reused = msg("An original on reused equipment lasts only until that is set up anew, so back it up first.")
+    reused = msg("An original on reused equipment is erased when that equipment is reinstalled, so back it up first.")
     return sentences(
         msg(
-            "The originals are kept, turned off, until the hand-over. If a batch fails, they are started again, and "
-            "whatever was written since the move is lost unless it is copied back."
+            "The original VMs are turned off and kept until the hand-over. If a batch fails, its originals are "
+            "started again. Data written since the move is then lost, unless it is copied back."
         ),
         reused if reuses_equipment(design) else None,
     )

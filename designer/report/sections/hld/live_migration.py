@@ -1,4 +1,4 @@
-"""The live migration of the high-level design: one sentence, and the chart of the VM that pauses longest."""
+"""The live migration of the high-level design: how it works, its pause, and the chart of a Cluster Enabler."""
 
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.texts import msg, sentences
@@ -11,6 +11,12 @@ from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.hld.migration_times import migration_times
 from designer.report.sections.migration import incomplete_migration
 from designer.report.sections.story.headlines import as_sentence, migration_headline
+from designer.resilience.failover.options import has_enabler
+
+_EXPLANATION = msg(
+    "Live migration copies a VM's memory to another server while the VM keeps running. The VM pauses only while the "
+    "last changes are sent and the other server takes over, and then continues without a restart."
+)
 
 
 def live_migration_section(variant: AnalysedDesign) -> Section | None:
@@ -32,9 +38,15 @@ def live_migration_section(variant: AnalysedDesign) -> Section | None:
         as_sentence(migration_headline(variant)),
         msg("The pause is too long for its open connections.") if breaks_connections else None,
     )
-    blocks: list[Block] = [Paragraph(conclusion, name="conclusion")]
-    if timeline.blackout_us:
+    design, vm_id = variant.design, timeline.actions[0].action.target
+    blocks: list[Block] = [Paragraph(_EXPLANATION, name="explanation"), Paragraph(conclusion, name="conclusion")]
+    group = design.group_of(vm_id)
+    if timeline.blackout_us and group is not None and has_enabler(design, group):
         blocks.append(_figure(variant, timeline))
+    else:
+        # What the architect has written in place of the chart's caption is still printed.
+        longest = msg("{vm} is the VM that pauses longest.", vm=design.name_of(vm_id))
+        blocks.append(Paragraph(longest, name="pause-chart", is_optional=True))
     # The acceptance test may move another VM, and one success must not hide its failure.
     if variant.migration is not None and variant.migration.outcome is not RunOutcome.COMPLETED:
         blocks.append(incomplete_migration(variant.migration))

@@ -2,12 +2,13 @@
 
 from designer.analysis.rules.guests import MOVE_RULES
 from designer.analysis.rules.vm_limits import too_large_for_hosts
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.model.project_data.estate import HYPER_V
-from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table
+from designer.report.content import Block, Cell, Column, Paragraph, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.scope import current_state_section, removed_since_issue
 from designer.report.sections.hld.today import state_blocks
+from designer.report.single_rows import table_or_sentence
 
 
 def current_state_chapter(evidence: Evidence) -> Section | None:
@@ -19,9 +20,9 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
         blocks[:0] = state_blocks(evidence.today, is_review=evidence.is_review)
     if design.is_in_service:
         return Section(msg("Current state"), tuple(blocks)) if blocks else None
-    rows: list[Row] = []
+    rows: list[tuple[Cell, Message]] = []
     if inventory and estate and estate.source != HYPER_V:
-        text = msg("VMs from VMware or another platform are converted as they move; the tool is yet to be chosen.")
+        text = msg("The VMs must be converted to Hyper-V when they move. A conversion tool has yet to be chosen.")
         rows.append((Cell(msg("Conversion"), strong=True), text))
     for rule in MOVE_RULES:
         rows += [(Cell(rule.title, strong=True), finding.message) for finding in rule.findings(design)]
@@ -33,5 +34,6 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
         )
     if rows:
         columns = (Column(msg("Topic")), Column(msg("Finding"), share=3))
-        blocks.append(Table(msg("What needs attention before the move"), columns, tuple(rows), name="before-move"))
+        table = Table(msg("What needs attention before the move"), columns, tuple(rows), name="before-move")
+        blocks.append(table_or_sentence(table, rows[0][1]))
     return Section(msg("Current state"), tuple(blocks)) if blocks else None

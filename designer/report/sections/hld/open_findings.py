@@ -14,32 +14,44 @@ from designer.assessment.requirement_table.table import RequirementTable
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences, with_aside, with_full_stop, with_label
 from designer.model.design import Design
-from designer.report.content import Cell, Column, Row, Table, Text, Tone
+from designer.report.content import Block, Cell, Column, Paragraph, Table, Text, Tone
+from designer.report.single_rows import ended
 from designer.report.terms import date_text
 
+_Row = tuple[Cell, Text]
 _QUOTING_RULES = frozenset({"ME02", "ST15", "ST59", "BK06", "MG05"})
 """Their figure is also that of a row for which nobody has set a target."""
 
 
-def findings_tables(design: Design, findings: Sequence[Finding], requirements: RequirementTable) -> tuple[Table, ...]:
-    """Return the table of open findings and that of accepted ones, each only if it has a row."""
-    open_columns = (Column(msg("Open finding")), Column(msg("Effect"), share=2))
-    accepted_columns = (Column(msg("Accepted finding")), Column(msg("Justification"), share=2))
+def findings_tables(design: Design, findings: Sequence[Finding], requirements: RequirementTable) -> tuple[Block, ...]:
+    """Return the open findings and the accepted ones: each as a table, or as a sentence if there is only one."""
+    blocks: list[Block] = []
     open_rows = tuple(_open_rows(design, findings, requirements))
-    tables = (
-        Table(msg("Weak points that remain open"), open_columns, open_rows, name="open-findings"),
-        Table(
-            msg("Weak points that are accepted"), accepted_columns, _accepted_rows(findings), name="accepted-findings"
-        ),
-    )
-    return tuple(table for table in tables if table.rows)
+    if len(open_rows) == 1:
+        blocks.append(_sentence(msg("One weak point remains open."), open_rows[0], "open-findings"))
+    elif open_rows:
+        columns = (Column(msg("Open finding")), Column(msg("Effect"), share=2))
+        blocks.append(Table(msg("Weak points that remain open"), columns, open_rows, name="open-findings"))
+
+    accepted_rows = _accepted_rows(findings)
+    if len(accepted_rows) == 1:
+        blocks.append(_sentence(msg("One weak point is accepted."), accepted_rows[0], "accepted-findings"))
+    elif accepted_rows:
+        columns = (Column(msg("Accepted finding")), Column(msg("Justification"), share=2))
+        blocks.append(Table(msg("Weak points that are accepted"), columns, accepted_rows, name="accepted-findings"))
+    return tuple(blocks)
+
+
+def _sentence(label: Message, row: _Row, name: str) -> Paragraph:
+    title, explanation = row
+    return Paragraph(sentences(ended(title.text), ended(explanation)), label=label, name=name)
 
 
 def _title(finding: Finding) -> Text:
     return next(rule.title for rule in RULES if rule.id == finding.rule)
 
 
-def _open_rows(design: Design, findings: Sequence[Finding], requirements: RequirementTable) -> Iterator[Row]:
+def _open_rows(design: Design, findings: Sequence[Finding], requirements: RequirementTable) -> Iterator[_Row]:
     """Yield a row for each rule with open errors or warnings, which describes its first finding."""
     for severity in (Severity.ERROR, Severity.WARNING):
         still_open = (finding for finding in findings if finding.severity is severity and not finding.waived)
@@ -70,8 +82,8 @@ def _explanation(design: Design, finding: Finding, requirements: RequirementTabl
     return None if any(row.is_open_point for row in rows) else finding.message
 
 
-def _accepted_rows(findings: Sequence[Finding]) -> tuple[Row, ...]:
-    rows: list[Row] = []
+def _accepted_rows(findings: Sequence[Finding]) -> tuple[_Row, ...]:
+    rows: list[_Row] = []
     for finding in findings:
         if finding.waived and (waiver := finding.waiver) is not None:
             reason: Text = waiver.reason

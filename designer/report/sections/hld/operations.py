@@ -42,7 +42,10 @@ def operating_needs(design: Design) -> Iterator[tuple[Message, Message]]:
     if any(exposures):
         yield msg("Security"), sentences(*exposures)
     if protected_volumes(design) or replicated_vms(design):
-        yield msg("Monitoring"), msg("An alarm from outside the cluster when a part fails or replication stops.")
+        yield (
+            msg("Monitoring"),
+            msg("Monitoring outside the cluster must raise an alarm when a part fails or replication stops."),
+        )
 
 
 def _encrypts_every_migration(design: Design) -> bool:
@@ -76,10 +79,10 @@ def backup_section(design: Design, prices: PriceList = NO_PRICES) -> Section | N
     logs, tiers = log_volumes(design), tuple(it.name for it in tier_groups(design) if it.is_from_backup)
     size = memory_text(sum(lun.r1.size_gib for lun in design.luns if lun.id not in logs) * MIB_PER_GIB)
     text = sentences(
-        msg("This design sizes no backup repository, and times no restore."),
+        msg("The design of the backup is out of scope."),
         *_need_for_backup(design),
         _backup_in_bill(design, prices),
-        msg("Recovery from a lost site rests on an off-site backup alone for {tiers}.", tiers=tiers) if tiers else None,
+        msg("If a site is lost, only an off-site backup can bring back {tiers}.", tiers=tiers) if tiers else None,
         msg("The volumes to protect have a capacity of {size}.", size=size) if design.luns else None,
         *backup_software_needs(design),
         msg("Backup traffic is not included in the sizing of the links.") if design.network_links else None,

@@ -3,15 +3,15 @@
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.costs.bill import CostFigure, billed_costs, marked_as_example, money_text
-from designer.costs.materials import local_cables
 from designer.report.array_sizing import thin_sizing_text
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.content import Figure, Paragraph, Section
 from designer.report.left_out import has_own_items, left_out_text
 from designer.report.sections.bill.table import bill_table
-from designer.report.sections.budget import budget_table, cost_sentence
+from designer.report.sections.budget import budget_blocks, cost_sentence
 from designer.report.sections.hld.core_network import Prerequisites, client_topics, prerequisites_table
 from designer.report.sections.hld.operations import operating_needs
+from designer.report.single_rows import table_or_sentence
 from designer.report.stated_cost import StatedCost
 
 
@@ -22,17 +22,17 @@ def purchase_section(
     design = assessment.design
     if not design.nodes and not design.arrays:
         return None
-    if design.changes_today and not (assessment.total.parts or local_cables(design)):
+    if design.changes_today and not assessment.total.parts:
         return None
     cost = billed_costs(design, assessment.prices)
     licensing = [with_label(licence.product, licence.reason) for licence in assessment.hardware.windows]
     bill = bill_table(
         design, assessment.prices, stated, sentences(*(() if design.is_in_service else licensing)), in_detail=False
     )
-    tables = (bill, budget_table(stated)) if stated and stated.is_budget else (bill,)
+    tables = (bill, *budget_blocks(stated)) if stated and stated.is_budget else (bill,)
     amount = cost_sentence(stated) if stated and stated.total.estimated else _total_text(cost)
     opener = sentences(amount, left_out_text(design, cost))
-    provided = prerequisites_table(_prerequisites(assessment), may_be_billed=has_own_items(cost))
+    provided = table_or_sentence(prerequisites_table(_prerequisites(assessment), may_be_billed=has_own_items(cost)))
     return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener, name="conclusion"), *tables, *chart, provided))
 
 
@@ -42,8 +42,12 @@ def _prerequisites(assessment: Assessment) -> Prerequisites:
     support = [sentences(finding.message, finding.remedy) for finding in assessment.unconfirmed_support]
     billed = [*((msg("Vendor's support"), text) for text in support), *needs.billed]
     if design.vms and not (design.arrays and all(array.owned for array in design.arrays)):
-        sizing = msg("The vendor sizes the IOPS from a measurement.")
-        snapshots = msg("Snapshots and data reduction are not counted.") if design.arrays else None
+        sizing = msg("The vendor must size the storage's performance (IOPS) from a measurement of your workload.")
+        snapshots = (
+            msg("The capacity includes no space for snapshots, and assumes no data reduction.")
+            if design.arrays
+            else None
+        )
         billed.append((msg("Storage"), sentences(sizing, thin_sizing_text(design) or snapshots)))
     provided = () if design.is_in_service else (*needs.provided, *operating_needs(design))
     return Prerequisites(tuple(billed), provided)

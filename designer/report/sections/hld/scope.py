@@ -12,6 +12,7 @@ from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.single_rows import table_or_sentence
 from designer.report.versions.history import earlier_versions, subject_of
 from designer.report.versions.removed_vms import removed_vm_names
 
@@ -38,7 +39,7 @@ def current_state_section(estate: EstateSummary | None, removed: Message | None 
         return None
     blocks: list[Block] = [Paragraph(_totals(estate), name="totals")]
     if any(cluster.name for cluster in estate.clusters):
-        blocks.append(_clusters(estate))
+        blocks.append(table_or_sentence(_clusters(estate), _cluster_text(estate.clusters[0])))
     if any(system.name for system in estate.systems):
         blocks.append(_systems(estate))
     if any(entry.vms for entry in estate.left_out):
@@ -126,7 +127,15 @@ def _clusters(estate: EstateSummary) -> Table:
     return table.build(msg("Existing clusters, with the sizes of their running VMs"), name="clusters")
 
 
-def _systems(estate: EstateSummary) -> Table:
+def _cluster_text(cluster: ClusterSummary) -> Message:
+    """Say what the totals do not, where the inventory has only this cluster."""
+    where = msg("They run in the cluster {name}.", name=cluster.name)
+    hosts = msg_n("It has {n} host.", "It has {n} hosts.", cluster.hosts)
+    off = msg_n("{n} further VM is powered off.", "{n} further VMs are powered off.", cluster.powered_off)
+    return sentences(where, hosts if cluster.hosts else None, off if cluster.powered_off else None)
+
+
+def _systems(estate: EstateSummary) -> Table | Paragraph:
     known = [system for system in estate.systems if system.name][:_MOST_SYSTEMS]
     rows: list[Row] = [(system.name, as_message(system.count)) for system in known]
     total = sum(system.count for system in estate.systems)
@@ -134,10 +143,11 @@ def _systems(estate: EstateSummary) -> Table:
         rows.append((msg("Other or unknown"), as_message(rest)))
     counted = msg("All VMs") if total > estate.running else msg("Running VMs")
     columns = (Column(msg("Guest OS"), share=4), Column(counted, Align.RIGHT))
-    return Table(msg("Guest operating systems"), columns, tuple(rows), name="guest-systems")
+    table = Table(msg("Guest operating systems"), columns, tuple(rows), name="guest-systems")
+    return table_or_sentence(table, msg("The guest operating system is {name}.", name=known[0].name))
 
 
-def _left_out(estate: EstateSummary) -> Table:
+def _left_out(estate: EstateSummary) -> Table | Paragraph:
     why = {
         LeftOutReason.POWERED_OFF: msg("Powered off in the inventory"),
         LeftOutReason.APPLIANCE: msg("VMware's own appliances, such as vCenter"),
@@ -149,4 +159,4 @@ def _left_out(estate: EstateSummary) -> Table:
     }
     rows = tuple((why[entry.reason], as_message(entry.vms)) for entry in estate.left_out if entry.vms)
     columns = (Column(msg("Reason"), share=4), Column(msg("Count"), Align.RIGHT))
-    return Table(msg("What the design does not include"), columns, rows, name="not-included")
+    return table_or_sentence(Table(msg("What the design does not include"), columns, rows, name="not-included"))

@@ -186,7 +186,7 @@ def _disk_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
         yield GroupRow(msg("Disk in GiB, and the share that is used"))
         total = total_usage(design)
         usages = {msg("All volumes"): total}
-        if fullest.text != total.text:
+        if any(fullest.grown(percent).text != total.grown(percent).text for percent in stages):
             usages[msg("Fullest volume")] = fullest
         for standby in with_replicas(design)[1:]:
             usages[msg("Standby volumes")] = total_usage(standby)

@@ -25,6 +25,7 @@ from designer.report.sections.story.advice import site_losses_text
 from designer.report.sections.story.headlines import as_sentence, failure_headline
 from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.variants import overview_figure
+from designer.report.single_rows import table_or_sentence
 
 _DIAGRAM_HEIGHT, _COST_WIDTH = 190.0, 92.0
 _TODAY, _PLANNED = msg("Today"), msg("Planned")
@@ -64,7 +65,7 @@ def state_blocks(today: AnalysedDesign, *, is_review: bool) -> Iterator[Block]:
         first_rows = {row.action: row for row in reversed(rows)}
         above = msg("As above")
         table.add(msg("Action"), lambda row: (row.action or "") if first_rows[row.action] is row else above, share=4)
-    yield replace(table.build(msg("What needs attention today"), name="today-rows"), has_marks=True)
+    yield table_or_sentence(replace(table.build(msg("What needs attention today"), name="today-rows"), has_marks=True))
 
 
 def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
@@ -78,7 +79,7 @@ def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
     notes = _rounds_text(today.design, chosen.design), _shutdown_text(today.design, chosen.design), rent
     opening = Paragraph(sentences(_OPENING, *notes), name="conclusion")
     tables = (_changes_table(evidence, changes), _results_table(today.assessment, chosen))
-    return Section(Chapter.IMPLEMENTATION.heading, (opening, *tables))
+    return Section(Chapter.IMPLEMENTATION.heading, (opening, *map(table_or_sentence, tables)))
 
 
 def _rounds_text(today: Design, design: Design) -> Message | None:
@@ -108,7 +109,8 @@ def _explained_result(today: Assessment, row: RequirementRow) -> Message:
 
 def _changes_table(evidence: Evidence, changes: Sequence[PlannedChange]) -> Table:
     table = TableBuilder(changes)
-    table.add(msg("Step"), lambda change: str(changes.index(change) + 1), Align.RIGHT)
+    if len(changes) > 1:
+        table.add(msg("Step"), lambda change: str(changes.index(change) + 1), Align.RIGHT)
     table.add(msg("Change"), lambda change: Cell(change.title, strong=True), share=4)
     table.add(_TODAY, lambda change: as_message(change.before) if change.before else "–", share=3)
     table.add(_PLANNED, lambda change: as_message(change.after) if change.after else "–", share=3)

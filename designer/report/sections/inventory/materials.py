@@ -11,7 +11,7 @@ from designer.report.evidence import AnalysedDesign
 from designer.report.left_out import left_out_text
 from designer.report.sections.bill.lines import BillLine, bill_lines
 from designer.report.sections.bill.table import bill_note, bill_table, total_title
-from designer.report.sections.budget import budget_sentence, budget_table, cost_sentence
+from designer.report.sections.budget import budget_blocks, budget_sentence, cost_sentence
 from designer.report.stated_cost import StatedCost
 
 
@@ -26,7 +26,7 @@ def materials_section(
     if budget is None or not budget.is_budget:
         return Section(msg("Bill of materials"), (table,))
     sentence = Paragraph(budget_sentence(budget), name="indicative-cost")
-    return Section(msg("Bill of materials"), (table, sentence, budget_table(budget)))
+    return Section(msg("Bill of materials"), (table, sentence, *budget_blocks(budget)))
 
 
 def bill_list(design: Design, prices: PriceList, stated: StatedCost | None = None) -> Table:
