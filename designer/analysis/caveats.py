@@ -120,7 +120,9 @@ CAVEATS: tuple[Caveat, ...] = (
         "application-start",
         _FAILOVER,
         lambda design: bool(design.vms) and not _times_include_network_change(design),
-        msg("Recovery times end when the guest has booted; application start and database recovery come on top."),
+        msg(
+            "Recovery times end when the guest has booted. Add the time that applications and databases need to start."
+        ),
     ),
     Caveat(
         "application-start-after-network-change",

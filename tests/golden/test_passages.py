@@ -41,7 +41,9 @@ def nameable(blocks, procedures):
         match block:
             case Landscape():
                 yield from nameable(block.blocks, procedures)
-            case Section() if block.title in procedures or MADE_LAST.fullmatch(ENGLISH.render(block.title)):
+            case Section() if block.title in procedures:
+                continue
+            case Section(name="") if MADE_LAST.fullmatch(ENGLISH.render(block.title)):
                 continue
             case Section():
                 yield block

@@ -48,11 +48,10 @@ class ResourceRow(Struct, frozen=True):
 
 
 class StorageRow(Struct, frozen=True):
-    """What the storage does: it ``is_switched`` to the other site during the period, or else stays as it is."""
+    """The period in which the storage is switched to the other site."""
 
     name: Message
     period: Period
-    is_switched: bool
 
 
 class ChartHost(Struct, frozen=True):
@@ -63,14 +62,13 @@ class ChartHost(Struct, frozen=True):
 
 
 class MigrationChart(Struct, frozen=True):
-    """The times of one live migration. ``pause_parts`` say what the VM waits for, where they fill the pause."""
+    """The times of one live migration."""
 
     source: ChartHost
     target: ChartHost
     total_us: int
     pause_start_us: int
     pause_us: int
-    pause_parts: tuple[Period, ...]
     resources: tuple[ResourceRow, ...]
     storage: StorageRow
 
@@ -126,18 +124,9 @@ class _Drawing:
         ]
 
     def _pause(self, top: float) -> list[SceneItem]:
-        """Draw the pause in its parts, or as one bar if a part has no room for its label."""
         chart = self._chart
         whole = self._bar(0, chart.pause_us, top)
-        marks: list[Mark] = [_solid(whole, Role.PENDING)]
-        boxes = [self._bar(part.start_us, part.end_us, top) for part in chart.pause_parts]
-        labels = [self._label(part.labels, box) for part, box in zip(chart.pause_parts, boxes, strict=True)]
-        if labels and all(labels):
-            marks += [_divider(box.x, top) for box in boxes[1:]]
-            for label in labels:
-                marks += label
-        else:
-            marks += self._label((msg("the VM is paused"),), whole)
+        marks = [_solid(whole, Role.PENDING), *self._label((msg("the VM is paused"),), whole)]
         return [
             self._heading("pause", msg("The pause"), chart.pause_us, top=top),
             boxed("pause", "", marks, SYMBOL_Z, area=whole),
@@ -172,10 +161,7 @@ class _Drawing:
     def _storage(self, storage: StorageRow, top: float) -> list[SceneItem]:
         period = storage.period
         box = self._bar(period.start_us, period.end_us, top)
-        if storage.is_switched:
-            bar, label = _solid(box, Role.REPLICATION), self._label(period.labels, box)
-        else:
-            bar, label = _outlined(box, Role.REPLICATION), self._label(period.labels, box, Role.REPLICATION)
+        bar, label = _solid(box, Role.REPLICATION), self._label(period.labels, box)
         if not label:  # write it beside a short bar, on the side with more room
             before = Rect(self._left, top, box.x - self._left, _BAR)
             after = Rect(box.right, top, self._right - box.right, _BAR)
@@ -266,7 +252,3 @@ def _outlined(box: Rect, role: Role) -> Mark:
 
 def _dashed(box: Rect) -> Mark:
     return line(polyline((Point(box.x, box.centre.y), Point(box.right, box.centre.y))), Role.OFFLINE, 0.8, (3.0, 2.5))
-
-
-def _divider(x: float, top: float) -> Mark:
-    return line(polyline((Point(x, top), Point(x, top + _BAR))), Role.PANEL, 1.5)

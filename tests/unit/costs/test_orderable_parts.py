@@ -87,7 +87,7 @@ def test_a_design_without_a_network_saves_no_switches():
 
 @pytest.mark.parametrize(
     ("drive_gib", "owned", "text"),
-    [(1788, False, "1.92 TB NVMe SSD"), (14_305, True, "15.36 TB drive"), (2000, False, "2,000 GiB drive")],
+    [(1788, False, "1.92 TB NVMe SSD"), (14_305, True, "15.36 TB drive"), (2000, False, "2,000 GiB SSD")],
 )
 def test_drives_are_named_as_sold(drive_gib, owned, text):
     node = usual().nodes[0].evolve(drive_gib=drive_gib, owned=owned)

@@ -18,7 +18,7 @@ from designer.report.chapter import Chapter
 from designer.report.content import texts_in
 from designer.report.handover.checklist import checklist
 from designer.report.office.worksheets import worksheets
-from designer.report.sections.budget import budget_table
+from designer.report.sections.budget import budget_blocks
 from designer.report.sections.comparison import criteria_section
 from designer.report.sections.hld.chapters import purchase_chapter
 from designer.report.sections.hld.options import options_chapter
@@ -102,7 +102,7 @@ def test_every_part_of_the_document_gives_the_budget():
 def test_the_bill_leads_from_the_priced_items_to_the_budget():
     sums = (CostSum(100_000, 30_000), CostSum(0, 6_000), CostSum(100_000, 60_000))
 
-    text = plain(texts_in((budget_table(StatedCost("EUR", 5, *sums, is_example=False)),)))
+    text = plain(texts_in(budget_blocks(StatedCost("EUR", 5, *sums, is_example=False))))
 
     assert "Priced items | 100,000 EUR | – | 100,000 EUR" in text
     assert "the rest | 20,000 to 40,000 EUR | 4,000 to 8,000 EUR | 40,000 to 80,000 EUR" in text

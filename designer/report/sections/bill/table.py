@@ -67,7 +67,9 @@ def bill_note(design: Design, cost: CostFigure | None, *, in_detail: bool = True
         recovery_rights_text(design),
         pool_hardware_text(design),
         msg("The low-level design lists the cables.") if local_cables(design) and not in_detail else None,
-        _cables_text(design, in_detail=in_detail) if has_own_items(cost) else _accessories_text(design),
+        _cables_text(design, in_detail=in_detail)
+        if has_own_items(cost)
+        else _accessories_text(design, in_detail=in_detail),
         None if cost is None else missing_prices(design, cost),
     )
     return sentences(*remarks) if any(remarks) else None
@@ -89,13 +91,14 @@ def _cables_text(design: Design, *, in_detail: bool) -> Message | None:
     return sentences(counted if in_detail else None, extra)
 
 
-def _accessories_text(design: Design) -> Message | None:
+def _accessories_text(design: Design, *, in_detail: bool) -> Message | None:
     if not design.switches:
         return None
     has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
+    leads = msg("Nor does it list the leads from the switches to the carrier's equipment.")
     return sentences(
         msg("The bill lists no transceivers, patch panels, boot drives or out-of-band management."),
-        msg("Nor does it list the leads from the switches to the carrier's equipment.") if has_carrier else None,
+        leads if has_carrier and in_detail else None,
     )
 
 

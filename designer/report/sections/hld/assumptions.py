@@ -37,7 +37,7 @@ _MOST_LIMITS = 3
 _FOUR_COPIES = msg("The protection that four copies give follows Microsoft's description; test it before production.")
 _LIMITS = {
     "vm-limits": msg("Some VMs need changes before they can run. The figures assume that these are made."),
-    "dns-update": msg("After a failover, the time to change the VMs' addresses and to update DNS comes on top."),
+    "dns-update": msg("After a failover, add the time to change the VMs' addresses and to update DNS."),
     "other-replication": msg("The failover times of the replication product are estimates, not its vendor's figures."),
     "replica-times": msg(
         "VMs fail over one after another. Each VM replicates on its own, so their replicas may be from "

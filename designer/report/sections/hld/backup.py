@@ -113,7 +113,7 @@ def _copy_link(plan: BackupPlan) -> Message:
 def _capacity(plan: BackupPlan) -> Message:
     load = plan.load
     basis = msg(
-        "For {data} of data, a full backup takes {full} and a day's changes {increment}.",
+        "For {data} of data, a full backup is {full}, and each day adds {increment}.",
         data=gib_text(round(load.used_gib)),
         full=gib_text(round(load.full_gib)),
         increment=gib_text(ceil(load.increment_gib)),

@@ -242,8 +242,7 @@ def _witness_and_mediator(design: Design) -> Iterator[_Row]:
             msg("Through the uplinks.")
             if design.is_single_site
             else msg(
-                "Access from {sites} must use the site's own uplinks, so that it still works when all inter-site "
-                "links are cut.",
+                "Access from {sites} must use local uplinks, so that it still works when all inter-site links are cut.",
                 sites=sites,
             ),
         )

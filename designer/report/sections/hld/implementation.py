@@ -148,8 +148,8 @@ def _copy_rate(design: Design) -> Message:
     copy_rate = copy_mbit(design)
     rate = rate_text(copy_rate)
     if copy_rate < SOURCE_MBIT:
-        return msg("Whole disks are copied, at the {rate} of a server's management network.", rate=rate)
-    return msg("Whole disks are copied, at an assumed {rate}.", rate=rate)
+        return msg("The times are for copying whole disks at the {rate} of a server's management network.", rate=rate)
+    return msg("The times are for copying whole disks at an assumed {rate}.", rate=rate)
 
 
 def _way_back(design: Design) -> Message:

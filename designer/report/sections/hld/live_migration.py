@@ -2,8 +2,8 @@
 
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.texts import msg, sentences
-from designer.drawing.charts.migration_chart import migration_chart
-from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.drawing.charts.migration_chart import MigrationChart, migration_chart
+from designer.engine.kernel.timeline import RunOutcome
 from designer.report.chapter import Chapter, heading_in
 from designer.report.content import Block, Callout, Figure, Paragraph, Section, Tone
 from designer.report.evidence import AnalysedDesign
@@ -11,7 +11,6 @@ from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.sections.hld.migration_times import migration_times
 from designer.report.sections.migration import incomplete_migration
 from designer.report.sections.story.headlines import as_sentence, migration_headline
-from designer.resilience.failover.options import has_enabler
 
 _EXPLANATION = msg(
     "Live migration copies a VM's memory to another server while the VM keeps running. The VM pauses only while the "
@@ -40,9 +39,8 @@ def live_migration_section(variant: AnalysedDesign) -> Section | None:
     )
     design, vm_id = variant.design, timeline.actions[0].action.target
     blocks: list[Block] = [Paragraph(_EXPLANATION, name="explanation"), Paragraph(conclusion, name="conclusion")]
-    group = design.group_of(vm_id)
-    if timeline.blackout_us and group is not None and has_enabler(design, group):
-        blocks.append(_figure(variant, timeline))
+    if chart := migration_times(design, timeline):
+        blocks.append(_figure(variant, vm_id, chart))
     else:
         # What the architect has written in place of the chart's caption is still printed.
         longest = msg("{vm} is the VM that pauses longest.", vm=design.name_of(vm_id))
@@ -53,11 +51,10 @@ def live_migration_section(variant: AnalysedDesign) -> Section | None:
     return Section(title, tuple(blocks), whole=True)
 
 
-def _figure(variant: AnalysedDesign, timeline: Timeline) -> Figure:
-    chart = migration_times(variant.design, timeline)
+def _figure(variant: AnalysedDesign, vm_id: str, chart: MigrationChart) -> Figure:
     caption = msg(
         "Estimated times for {vm}, the VM that pauses longest, as it moves from {source} to {target}",
-        vm=variant.design.name_of(timeline.actions[0].action.target),
+        vm=variant.design.name_of(vm_id),
         source=chart.source.name,
         target=chart.target.name,
     )

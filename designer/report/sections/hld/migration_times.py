@@ -8,32 +8,38 @@ from designer.drawing.symbols.site import ROLE_OF
 from designer.engine.kernel.state import Phase, ResourceKind, ResourceStatus
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
-from designer.infrastructure.storage.lookup import kind_of
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.workload import VirtualMachine
+from designer.resilience.failover.options import has_enabler
 
 _SHORT_NAMES: dict[str, str] = {ResourceKind.CONFIGURATION: "VM Configuration"}
 
 
-def migration_times(design: Design, timeline: Timeline) -> MigrationChart:
-    """The run must have a pause, and this completed migration as its only action."""
+def migration_times(design: Design, timeline: Timeline) -> MigrationChart | None:
+    """Return None unless a Cluster Enabler switches the VM's storage during the pause.
+
+    The run must have this completed migration as its only action.
+    """
     move = timeline.actions[0].action
     vm = design.vm(move.target)
+    group = design.group_of(vm.id)
+    if group is None or not has_enabler(design, group) or not timeline.blackout_us:
+        return None
     source, target = design.node(vm.node), design.node(move.to or "")
     pause = next(outage for outage in timeline.ended_outages if outage.vm == vm.id)
     pause_us = pause.end_us - pause.start_us
     steps = [step for step in timeline.steps if pause.start_us <= step.time_us <= pause.end_us]
-    resources = _resources(timeline, vm.id, steps)
+    storage = _switched_storage(design, steps)
+    if storage is None:
+        return None
     return MigrationChart(
         source=_host(design, source),
         target=_host(design, target),
         total_us=timeline.total_us,
         pause_start_us=pause.start_us,
         pause_us=pause_us,
-        pause_parts=_pause_parts(resources, pause_us),
-        resources=resources,
-        storage=_switched_storage(design, vm, steps) or _unmoved_storage(design, vm, target, pause_us),
+        resources=_resources(timeline, vm.id, steps),
+        storage=storage,
     )
 
 
@@ -63,18 +69,7 @@ def _resources(timeline: Timeline, vm_id: str, steps: Sequence[Step]) -> tuple[R
     return tuple(rows)
 
 
-def _pause_parts(resources: Sequence[ResourceRow], pause_us: int) -> tuple[Period, ...]:
-    """Say what the VM waits for if its resources change nodes in an instant, and so do not explain the pause."""
-    handover_us = resources[0].offline_us
-    if any(resource.online_us > handover_us for resource in resources):
-        return ()
-    return (
-        Period(0, handover_us, (msg("the last changes are sent"), msg("last changes"))),
-        Period(handover_us, pause_us, (msg("the VM resumes"),)),
-    )
-
-
-def _switched_storage(design: Design, vm: VirtualMachine, steps: Sequence[Step]) -> StorageRow | None:
+def _switched_storage(design: Design, steps: Sequence[Step]) -> StorageRow | None:
     """Return the change of the storage's roles during these steps of the pause, if there is one."""
     lun_ids = {lun.id for lun in design.luns}
     changes = [step for step in steps if step.phase is Phase.ROLE_CHANGE and step.subject in lun_ids]
@@ -87,29 +82,4 @@ def _switched_storage(design: Design, vm: VirtualMachine, steps: Sequence[Step])
         labels = (msg("{storage} takes over; the mirror reverses", storage=writable), *labels)
     start_us = steps[0].time_us
     period = Period(changes[0].time_us - start_us, last.end_us - start_us, labels)
-    return StorageRow(_storage_name(design, vm), period, is_switched=True)
-
-
-def _unmoved_storage(design: Design, vm: VirtualMachine, target: Node, pause_us: int) -> StorageRow:
-    """Say how the target node reaches volumes that stay as they are."""
-    site_of = {array.id: array.site for array in design.arrays} | {pool.id: pool.site for pool in design.pools}
-    luns = [design.lun(lun_id) for lun_id in vm.luns]
-    kinds = [kind_of(design, lun) for lun in luns]
-    writable_sites = {
-        site_of[lun.writable or lun.r1.array] for lun, kind in zip(luns, kinds, strict=True) if kind.has_one_source
-    }
-    if writable_sites - {target.site}:
-        label = msg("the volume does not move, so disk traffic then crosses the link")
-    elif writable_sites:
-        label = msg("the volume is already writable where the VM arrives")
-    elif all(kind.spans_racks for kind in kinds):
-        label = msg("the volume stays writable in both racks")
-    else:
-        label = msg("the volume stays writable at both sites")
-    return StorageRow(_storage_name(design, vm), Period(0, pause_us, (label,)), is_switched=False)
-
-
-def _storage_name(design: Design, vm: VirtualMachine) -> Message:
-    kinds = [kind_of(design, design.lun(lun_id)) for lun_id in vm.luns]
-    is_mirrored_by_arrays = all(kind.has_replica and not kind.replicates_by_nodes for kind in kinds)
-    return msg("Arrays") if is_mirrored_by_arrays else msg("Storage")
+    return StorageRow(msg("Arrays"), period)

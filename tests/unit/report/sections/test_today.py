@@ -37,6 +37,7 @@ from designer.editing.support.removal import without
 from designer.infrastructure.topology.carriers import carried_links
 from designer.model.era import Era
 from designer.model.link import LinkProtocol, SanProtocol
+from designer.model.prices import NO_PRICES
 from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, EstateSummary
 from designer.model.set_values import as_set
@@ -51,6 +52,7 @@ from designer.report.fonts.ruler import FallbackRuler
 from designer.report.handover.export import export_handover
 from designer.report.handover.order import Deliverable, HandoverOrder
 from designer.report.profile import Profile
+from designer.report.sections.bill.table import bill_table
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.scope import current_state_section
 from designer.report.sections.story.advice import ClientAdvice
@@ -298,7 +300,7 @@ def test_a_cable_between_existing_devices_is_in_the_bill():
     mended = edited(copied, SetProperty(copied.designs[1].id, "p2", "ports", cabled.node("p2").ports)).designs[1]
 
     assert [dict(lot.by_site) for lot in local_cables(mended)] == [{"site-p": 1}]
-    assert "Cable: Ethernet" in text_of(purchase_section(Assessment(mended)))
+    assert "Cable: Ethernet" in text_of(bill_table(mended, NO_PRICES, None, "", in_detail=True))
 
 
 def test_windows_default_resiliency_period_is_called_an_assumption():

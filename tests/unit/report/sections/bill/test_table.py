@@ -5,12 +5,14 @@ import pytest
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.price_rows import price_rows
 from designer.costs.short_names import short_names
+from designer.model.array import DriveKind
 from designer.model.prices import NamedCost, Price, PriceList
 from designer.model.product_size import ProductKind
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.report.content import GroupRow
 from designer.report.sections.bill.table import bill_table
+from tests.support.designs import changed_all
 from tests.support.estates import estate
 from tests.support.plain_texts import plain
 from tests.support.price_lists import array, drive, product, server, with_list
@@ -81,10 +83,12 @@ def test_beside_the_architects_items_the_bill_neither_repeats_cables_nor_denies_
     design = estate("storage-replica", (2, 2), 8, network=NetworkLayout.CONVERGED)
     own = PriceList(named_costs=(NamedCost(name="DAC and SFP", count=40, price=Price(once=55)),))
 
-    [*_, (medium, count)] = (row for row in printed(Project(designs=(design,))) if row[0].startswith("Cable: "))
-    note = plain(bill_table(design, own, None, "", in_detail=False).note)
+    [*_, (medium, _, count)] = (
+        row for row in printed(Project(designs=(design,)), in_detail=True) if row[0].startswith("Cable: ")
+    )
+    note = plain(bill_table(design, own, None, "", in_detail=True).note)
 
-    assert not any("Cable" in row[0] for row in printed(Project(designs=(design,), prices=own)))
+    assert not any("Cable" in row[0] for row in printed(Project(designs=(design,), prices=own), in_detail=True))
     assert f"{count} × {medium.removeprefix('Cable: ')}" in note
     assert "unless the bill has a line for them, and so are transceivers" in note
 
@@ -122,3 +126,30 @@ def test_the_table_of_prices_counts_the_circuits_as_the_overview_does():
 
     assert ordered.startswith("2 × ")
     assert any(name.startswith(f"Replication link, {ordered.removesuffix(' FC')}") for name in names)
+
+
+def test_the_high_level_bill_leaves_the_cables_to_the_low_level_one():
+    design = estate("storage-replica", (2, 2), 8, network=NetworkLayout.CONVERGED)
+    project = Project(designs=(design,))
+
+    assert ["Cables"] in printed(project, in_detail=True)
+    assert ["Cables"] not in printed(project)
+    assert "low-level design" in plain(bill_table(design, project.prices, None, "", in_detail=False).note)
+
+
+@pytest.mark.parametrize("in_detail", [False, True])
+@pytest.mark.parametrize(
+    ("product", "fields", "drives"),
+    [
+        ("storage-replica", {}, ["all-flash (SSD)"]),
+        ("storage-replica", {"drive_kind": DriveKind.HARD_DISKS}, ["hard disks", "with flash for the logs"]),
+        ("activecluster", {"drive_kind": DriveKind.HARD_DISKS}, ["hard disks"]),
+        ("storage-replica", {"owned": True}, []),
+    ],
+)
+def test_an_array_has_flash_unless_the_architect_chooses_or_the_client_owns_it(product, fields, drives, in_detail):
+    design = changed_all(estate(product, (2, 2), 2), "arrays", **fields)
+
+    (title,) = (row[0] for row in printed(Project(designs=(design,)), in_detail=in_detail) if "processors" in row[0])
+
+    assert [words for words in ("all-flash (SSD)", "hard disks", "with flash for the logs") if words in title] == drives

@@ -81,7 +81,7 @@ def test_an_owned_backup_exists_and_must_have_the_capacity():
 def test_without_a_policy_backup_was_not_designed():
     evidence = evidence_of(single_site(2, vms=4))
 
-    assert "sizes no backup repository" in prose_of(backup_chapter(evidence))
+    assert "backup is out of scope" in prose_of(backup_chapter(evidence))
     assert "Ransomware" not in prose_of(outages_chapter(evidence))
     assert not any(test.event.startswith("restore") for test in evidence.chosen.planned_tests)
 

@@ -37,14 +37,13 @@ def replicated_disks():
     return changed_all(design, "luns", csv=False)
 
 
-STORAGES = {
-    "cluster enabler": (article, [VM, CONFIGURATION, DISK, ENABLER], "the mirror reverses"),
-    "replicated disks": (replicated_disks, [VM, CONFIGURATION, DISK], "the mirror reverses"),
-    "replicated volumes": (on("storage-replica"), [VM, CONFIGURATION], "crosses the link"),
-    "active-active": (on("activecluster"), [VM, CONFIGURATION], "at both sites"),
-    "campus": (on("s2d-campus"), [VM, CONFIGURATION], "in both racks"),
-    "stretched pools": (on("s2d-stretch"), [VM, CONFIGURATION], "crosses the link"),
+WITHOUT_ENABLER = {
+    "replicated disks": replicated_disks,
+    "replicated volumes": on("storage-replica"),
+    "active-active": on("activecluster"),
+    "campus": on("s2d-campus"),
 }
+ORDER = [VM, CONFIGURATION, DISK, ENABLER]
 
 
 def variant_of(design, language=ENGLISH):
@@ -77,44 +76,39 @@ def time_at(x, bar, start_us, end_us):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("storage", STORAGES)
-def test_the_bars_end_and_begin_at_the_steps_of_the_run(storage):
-    make_design, order, storage_words = STORAGES[storage]
-    variant = variant_of(make_design())
+def test_the_bars_end_and_begin_at_the_steps_of_the_run():
+    variant = variant_of(article())
     run, items = variant.longest_pause_run, chart_of(variant).by_key
     offline, online = step_times(run, StepKind.RESOURCE_OFFLINE), step_times(run, StepKind.RESOURCE_ONLINE)
     pause = (items["pause"].bounds, *pause_of(run))
 
-    assert list(offline) == order == list(reversed(online))
-    assert sorted(order, key=lambda name: items[f"source:{name}"].bounds.y) == order
-    for name in order:
+    assert list(offline) == ORDER == list(reversed(online))
+    assert sorted(ORDER, key=lambda name: items[f"source:{name}"].bounds.y) == ORDER
+    for name in ORDER:
         source, target = items[f"source:{name}"].bounds, items[f"target:{name}"].bounds
         assert (time_at(source.x, *pause), time_at(source.right, *pause)) == (pause[1], offline[name])
         assert (time_at(target.x, *pause), time_at(target.right, *pause)) == (online[name], pause[2])
-    assert storage_words in words(items["storage"])
+    assert "the mirror reverses" in words(items["storage"])
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("storage", ["cluster enabler", "replicated disks"])
-def test_the_storage_swaps_while_every_resource_is_offline(storage):
-    make_design, order, _ = STORAGES[storage]
-    variant = variant_of(make_design())
+def test_the_storage_swaps_while_every_resource_is_offline():
+    variant = variant_of(article())
     run, items = variant.longest_pause_run, chart_of(variant).by_key
     swap, pause = items["storage"].bounds, (items["pause"].bounds, *pause_of(run))
     times = {step.kind: step.time_us for step in run.steps}
 
     assert time_at(swap.x, *pause) == times[StepKind.STORAGE_FAILOVER]
     assert time_at(swap.right, *pause) == times[StepKind.IN_SYNC]
-    for name in order:
+    for name in ORDER:
         assert items[f"source:{name}"].bounds.right <= swap.x + 1e-6
         assert items[f"target:{name}"].bounds.x >= swap.right - 1e-6
         assert words(items[f"offline:{name}"]) == "offline"
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("storage", ["cluster enabler", "active-active"])
-def test_the_whole_move_and_the_axis_are_to_scale(storage):
-    variant = variant_of(STORAGES[storage][0]())
+def test_the_whole_move_and_the_axis_are_to_scale():
+    variant = variant_of(article())
     run, items = variant.longest_pause_run, chart_of(variant).by_key
     move, pause = (items["move"].bounds, 0, run.total_us), items["move:pause"].bounds
     start_us, end_us = pause_of(run)
@@ -134,7 +128,7 @@ def test_the_chapter_has_the_pause_of_the_vm_that_pauses_longest():
     longest = duration_text(microseconds(variant.assessment.site_switch.downtime_s))
     assert duration_text(variant.migration.blackout_us) != longest
 
-    opening, figure = live_migration_section(variant).blocks
+    _, opening, figure = live_migration_section(variant).blocks
 
     assert str(longest) in str(opening.text)
     assert words(figure.scene.by_key["name:pause"]).split()[-2:] == str(longest).split()
@@ -158,17 +152,22 @@ def test_a_pause_that_breaks_connections_says_so():
     slow_arrays = with_settings(sound(), "timings", role_change_ms=60_000)
 
     for design, breaks in ((sound(), False), (slow_arrays, True)):
-        opening, _ = live_migration_section(variant_of(design)).blocks
+        _, opening, _ = live_migration_section(variant_of(design)).blocks
         assert ("connections" in str(opening.text)) is breaks
 
 
 @pytest.mark.slow
-def test_a_move_without_any_pause_has_no_chart():
-    idle = changed_all(estate("activecluster", (2, 2), 2), "vms", dirty_mib_s=0)
+@pytest.mark.parametrize("storage", WITHOUT_ENABLER)
+def test_without_a_cluster_enabler_the_chapter_explains_and_gives_only_the_pause(storage):
+    variant = variant_of(WITHOUT_ENABLER[storage]())
 
-    blocks = live_migration_section(variant_of(with_settings(idle, "timings", final_state_ms=0, resume_ms=0))).blocks
+    explanation, pause, own_caption = live_migration_section(variant).blocks
 
-    assert [type(block) for block in blocks] == [Paragraph]
+    assert not any(map(str.isdigit, str(explanation.text)))
+    assert "pauses" in str(pause.text)
+    assert (own_caption.name, own_caption.is_optional) == ("pause-chart", True)
+    paused_us, running_us = pause_of(variant.longest_pause_run)
+    assert 0 < paused_us < running_us  # the memory is copied first, as the explanation says
 
 
 @pytest.mark.slow
@@ -188,14 +187,13 @@ def test_the_chart_of_one_vm_does_not_hide_that_another_cannot_move():
 
     blocks = live_migration_section(variant_of(design)).blocks
 
-    assert [type(block) for block in blocks] == [Paragraph, Figure, Callout]
+    assert [type(block) for block in blocks] == [Paragraph, Paragraph, Figure, Callout]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "cs"])
-@pytest.mark.parametrize("storage", ["cluster enabler", "replicated volumes"])
-def test_long_names_neither_overlap_nor_silence_the_storage(storage, language):
-    design = STORAGES[storage][0]()
+def test_long_names_neither_overlap_nor_silence_the_storage(language):
+    design = article()
     for collection in ("nodes", "arrays"):
         for part in getattr(design, collection):
             design = changed(design, collection, part.id, name=f"hyperv-{part.id}.production.hospital-praha.example")

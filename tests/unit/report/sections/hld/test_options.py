@@ -71,7 +71,7 @@ def test_the_rows_are_those_of_compare_and_every_cell_says_what_happens():
     assert {"A site is lost", "A site is lost, then a server"} <= rows.keys()
     assert ["replication stops" in str(cell.note) for cell in rows["A server is patched"]] == [True, True, False]
     assert all(re.search(r"\w", str(cell.text)) for cells in rows.values() for cell in cells)
-    assert "Disk space used" not in rows
+    assert "Space used on the fullest volume" not in rows
 
 
 @pytest.mark.every_case
@@ -106,7 +106,7 @@ def test_the_detailed_comparison_and_the_slide_repeat_the_results_of_the_options
     slide = options_slide(advice, SlideWording(advice), SlideTypesetter(ENGLISH, BundledRuler())).parts[0]
     on_slide = {title.text: cells for title, *cells in slide.rows}
 
-    assert "Disk space used" in detailed
+    assert "Space used on the fullest volume" in detailed
     for title in ("A server fails", "A site is lost"):
         for cell, shown in zip(options[title], on_slide[title], strict=True):
             assert shown.text.split()[1:] == str(cell.text).split()

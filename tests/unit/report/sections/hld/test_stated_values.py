@@ -49,7 +49,7 @@ def test_the_carrier_gets_the_circuits_that_the_bill_has():
     counts = {plain(title): count for title, count in (row for row in bill.rows if isinstance(row, tuple))}
 
     assert "2 × Ethernet layer 2 at 5 Gbit/s for the LAN. 2 × Fibre Channel at 8 Gbit/s for replication." in order
-    assert "share no duct" in order
+    assert "no shared duct" in order
     assert counts["Inter-site network link, 5 Gbit/s, 30 km"] == "2"
     assert counts["Replication link, 2 × 8 Gbit/s, 30 km, Fibre Channel"] == "1"
     assert [title[:8] for title in counts][4:6] == ["Ethernet", "Fibre Ch"]
@@ -59,14 +59,14 @@ def test_the_limit_of_latency_is_the_strictest_and_the_distance_gives_what_to_ex
     """Light takes 0.3 ms for 30 km and back, and the equipment adds 0.1 ms."""
     latency = provided(MIRRORED)["Latency (RTT)"]
 
-    assert latency.startswith("At most 4.3 ms for replication keeps a write within the assumed budget of 5 ms.")
+    assert latency.startswith("Replication needs a latency of at most 4.3 ms")
     assert latency.endswith("The expected latency is 0.4 ms.")
 
 
 def test_without_a_distance_no_latency_is_expected_and_the_assumption_is_no_limit():
     latency = provided(with_site_distance(with_automatic_links(MIRRORED), None))["Latency (RTT)"]
 
-    assert latency.startswith("At most 4.3 ms")
+    assert latency.startswith("Replication needs a latency of at most 4.3 ms")
     assert "expected" not in latency
     assert latency.endswith("assume 1 ms.")
 

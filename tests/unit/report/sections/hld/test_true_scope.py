@@ -45,7 +45,7 @@ def test_the_times_of_restores_are_said_to_include_growth():
 
     limits = assumptions_section(Assessment(design)).blocks[-1]
 
-    assert any("restores include 20 % growth" in plain(text) for text in limits.items)
+    assert any("restore times include 20 % growth" in plain(text) for text in limits.items)
 
 
 @pytest.mark.parametrize(("readdress_ms", "ends_at_boot"), [(0, True), (300_000, False)])
