@@ -1,10 +1,13 @@
 """The stated cost as a sentence, and the indicative budget in the parts that follow the bill."""
 
+from copy import replace
+
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
-from designer.report.content import Align, Block, Cell, Column, Look, Paragraph, Table, highlighted
+from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Table, highlighted
 from designer.report.stated_cost import CostForm, CostSum, StatedCost
-from designer.report.wording.names import note_name
+
+_PRECISION = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
 
 
 def cost_sentence(cost: StatedCost) -> Message:
@@ -27,22 +30,30 @@ def budget_sentence(budget: StatedCost) -> Message:
 
 
 def budget_blocks(budget: StatedCost) -> tuple[Block, ...]:
-    """Divide the budget into the purchase and the yearly cost. A table leads to it from the bill's priced items."""
-    currency = budget.currency
-    note = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
-    if not budget.total.priced:
-        return Paragraph(_parts_text(budget), name="budget"), Paragraph(note, Look.NOTE, name=note_name("budget"))
+    """Divide the budget into the purchase and the yearly cost. A table leads to it from the bill's priced items.
 
+    Without such items the table has one row, and so gives way to a sentence unless the architect has reworded it.
+    """
+    table = _budget_table(budget)
+    if budget.total.priced:
+        return (table,)
+    sentence = Paragraph(sentences(_parts_text(budget), _PRECISION), name="budget-parts")
+    return sentence, replace(table, is_optional=True)
+
+
+def _budget_table(budget: StatedCost) -> Table:
+    currency = budget.currency
     sums = (budget.purchase, budget.yearly, budget.total)
+    rows: list[Row] = []
+    if budget.total.priced:
+        rows.append((msg("Priced items"), *(_sum_cell(CostSum(part.priced), currency) for part in sums)))
+        rows.append((msg("Estimate for the rest"), *(_sum_cell(CostSum(0, part.estimated), currency) for part in sums)))
     ranges = [Cell(part.text(currency), strong=True) for part in sums]
-    rows = (
-        (msg("Priced items"), *(_sum_cell(CostSum(part.priced), currency) for part in sums)),
-        (msg("Estimate for the rest"), *(_sum_cell(CostSum(0, part.estimated), currency) for part in sums)),
-        highlighted(Cell(msg("Indicative budget"), strong=True), *ranges),
-    )
+    rows.append(highlighted(Cell(msg("Indicative budget"), strong=True), *ranges))
+
     titles = (PURCHASE, EACH_YEAR, msg_n("Over {n} year", "Over {n} years", budget.years))
     columns = (Column(msg("Item")), *(Column(title, Align.RIGHT) for title in titles))
-    return (Table(msg("Indicative budget"), columns, rows, note, whole=True, name="budget"),)
+    return Table(msg("Indicative budget"), columns, tuple(rows), _PRECISION, whole=True, name="budget")
 
 
 def _parts_text(budget: StatedCost) -> Message:

@@ -33,6 +33,8 @@ def is_left_out(block: Paragraph | Table, states: Mapping[str, PassageState], pr
         return any(is_card(other) and name_of(other) == document + _PRICE for other in printed_before)
     if name in _TABLE_BY_TITLE:
         return own_text(_TABLE_BY_TITLE[name]) == ""
+    if name == "materials/budget-parts":  # it stands in for the budget's table, unless that is reworded or hidden
+        return own_text("materials/budget") is not None or bool(own_text(note_name("materials/budget")))
     if not block.is_optional:
         return False
     if isinstance(block, Table):

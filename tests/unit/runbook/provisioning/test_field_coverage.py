@@ -218,6 +218,7 @@ NO_SETTING: dict[str, str] = {
     "Design.description Design.notes Design.waivers "
     "Design.boxes Design.arrows "
     "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset "
+    "Array.drive_kind "
     "Requirements.confirmed ReplicaSettings.product_name",
     "is set in the backup product, not in the cluster": "Requirements.backup",
     "is set up inside the guests, not in the cluster": "VirtualMachine.service_kind",
