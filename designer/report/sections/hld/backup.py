@@ -86,7 +86,7 @@ def _topics(design: Design, plan: BackupPlan) -> Iterator[Topic]:
     yield msg("Daily job"), _daily_time(plan.job_s, policy.backup_window_s)
     if plan.copy:
         first_copy = msg(
-            "Allow {time} for the first copy, over a link of {rate}.",
+            "First copy: {time}, over a link of {rate}.",
             time=estimate_text(plan.first_copy_s),
             rate=rate_text(plan.link_mbit),
         )

@@ -73,13 +73,13 @@ def _window(vm_count: int) -> Message:
     times = {"window": time_text(WINDOW_S), "copying": time_text(MOST_COPY_S)}
     if vm_count <= MOST_BATCH_VMS:
         return msg(
-            "The VMs move in batches. We assume a maintenance window of {window} for each batch, which includes"
-            " {copying} for copying.",
+            "The VMs move in batches. We assume a maintenance window of {window} for each batch, with {copying}"
+            " for copying.",
             **times,
         )
     return msg(
         "The VMs move in batches of up to {count}. We assume a maintenance window of {window} for each "
-        "batch, which includes {copying} for copying.",
+        "batch, with {copying} for copying.",
         count=MOST_BATCH_VMS,
         **times,
     )

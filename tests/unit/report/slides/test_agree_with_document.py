@@ -128,7 +128,8 @@ def test_each_title_opens_its_chapter_of_the_document(name):
     sections = {block.chapter: block for block in blocks if isinstance(block, Section)}
 
     for topic, chapter in chapters.items():
-        opening = next(block for block in sections[chapter].blocks if isinstance(block, Paragraph))
+        paragraphs = (block for block in sections[chapter].blocks if isinstance(block, Paragraph))
+        opening = next(paragraph for paragraph in paragraphs if paragraph.name != "migration/explanation")
         assert plain(opening.text).startswith(plain(slides_of(name)[topic].headline) + "."), topic
 
 
