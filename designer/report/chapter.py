@@ -48,6 +48,7 @@ class Chapter(StrEnum):
     ASSUMPTIONS = "assumptions"
     ALL_CHANGES = "all-changes"
     GLOSSARY = "glossary"
+    VMS = "vms"
     INSTALLED_STATE = "installed-state"
     INSTALLATION = "installation"
     VALIDATION = "validation"
@@ -98,6 +99,7 @@ _TITLES = {
     Chapter.ASSUMPTIONS: msg("Modelling assumptions"),
     Chapter.ALL_CHANGES: msg("Full list of changes"),
     Chapter.GLOSSARY: msg("Glossary"),
+    Chapter.VMS: msg("Appendix: Virtual machines"),
     Chapter.INSTALLED_STATE: msg("Design and installed state"),
     Chapter.INSTALLATION: msg("Installation register"),
     Chapter.VALIDATION: msg("Validation record"),
@@ -140,6 +142,7 @@ _CHAPTERS = {
         Chapter.ASSUMPTIONS,
         Chapter.ALL_CHANGES,
         Chapter.GLOSSARY,
+        Chapter.VMS,
     ),
     Profile.LLD: (
         Chapter.VARIANTS,

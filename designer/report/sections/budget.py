@@ -1,9 +1,13 @@
-"""The stated cost as a sentence, and the indicative budget as the table that follows the bill."""
+"""The stated cost as a sentence, and the indicative budget in the parts that follow the bill."""
+
+from copy import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
-from designer.report.content import Align, Cell, Column, Row, Table, highlighted
+from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Table, highlighted
 from designer.report.stated_cost import CostForm, CostSum, StatedCost
+
+_PRECISION = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
 
 
 def cost_sentence(cost: StatedCost) -> Message:
@@ -25,8 +29,19 @@ def budget_sentence(budget: StatedCost) -> Message:
     return sentence
 
 
-def budget_table(budget: StatedCost) -> Table:
-    """Lead from the bill's priced items to the budget."""
+def budget_blocks(budget: StatedCost) -> tuple[Block, ...]:
+    """Divide the budget into the purchase and the yearly cost. A table leads to it from the bill's priced items.
+
+    Without such items the table has one row, and so gives way to a sentence unless the architect has reworded it.
+    """
+    table = _budget_table(budget)
+    if budget.total.priced:
+        return (table,)
+    sentence = Paragraph(sentences(_parts_text(budget), _PRECISION), name="budget-parts")
+    return sentence, replace(table, is_optional=True)
+
+
+def _budget_table(budget: StatedCost) -> Table:
     currency = budget.currency
     sums = (budget.purchase, budget.yearly, budget.total)
     rows: list[Row] = []
@@ -38,8 +53,20 @@ def budget_table(budget: StatedCost) -> Table:
 
     titles = (PURCHASE, EACH_YEAR, msg_n("Over {n} year", "Over {n} years", budget.years))
     columns = (Column(msg("Item")), *(Column(title, Align.RIGHT) for title in titles))
-    note = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
-    return Table(msg("Indicative budget"), columns, tuple(rows), note, whole=True, name="budget")
+    return Table(msg("Indicative budget"), columns, tuple(rows), _PRECISION, whole=True, name="budget")
+
+
+def _parts_text(budget: StatedCost) -> Message:
+    purchase, yearly = budget.purchase.text(budget.currency), budget.yearly.text(budget.currency)
+    if not budget.yearly.estimated:
+        return msg("The budget allows {purchase} for the purchase.", purchase=purchase)
+    if not budget.purchase.estimated:
+        return msg("The budget allows {yearly} a year for running costs.", yearly=yearly)
+    return msg(
+        "The budget allows {purchase} for the purchase, and {yearly} a year for running costs.",
+        purchase=purchase,
+        yearly=yearly,
+    )
 
 
 def _sum_cell(amount: CostSum, currency: str) -> Message | str:

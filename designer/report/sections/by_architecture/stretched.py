@@ -41,7 +41,7 @@ _REVERSAL: dict[str, Message] = {
 
 class StretchedWriter(ArchitectureWriter):
     usual_title = msg("Two-site failover cluster")
-    repair_procedure = "–"  # the storage procedure forces copies online and repairs nothing
+    has_repair_procedure = False  # the storage procedure forces copies online and repairs nothing
     view_captions: ClassVar[dict[View, Message]] = {
         View.NETWORK: msg("Network view: switches, ports, teams and routes"),
         View.STORAGE: msg("Storage view: paths, volumes and their copies"),
@@ -97,8 +97,14 @@ class StretchedWriter(ArchitectureWriter):
 
     def services(self, design: Design) -> Iterable[tuple[Text, Message]]:
         need = SiteText(
-            msg("For each site, a domain controller with DNS outside the cluster that outlives the other site."),
-            msg("For each rack, a domain controller with DNS outside the cluster that outlives the other rack."),
+            msg(
+                "Each site needs a domain controller with DNS that runs outside the cluster and does not depend on "
+                "the other site."
+            ),
+            msg(
+                "Each rack needs a domain controller with DNS that runs outside the cluster and does not depend on "
+                "the other rack."
+            ),
         )
         return (name_services_need(design, need.in_document(design)),)
 

@@ -13,7 +13,7 @@ from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_as
 from designer.base.units import US_PER_S, exact_duration_text, gib_text, percent_text, rate_text
 from designer.editing.requirements.backup_texts import retention_text
 from designer.infrastructure.backup.mirrors import mirrors_of
-from designer.infrastructure.backup.plan import BackupPlan, backup_plan
+from designer.infrastructure.backup.plan import BackupPlan, backup_plan, repository_name
 from designer.infrastructure.backup.restore import Restore, estimate_text, largest_vm_restore
 from designer.infrastructure.backup.sizing import MOST_FITTED_GIB
 from designer.model.backup import BackupPolicy
@@ -25,7 +25,7 @@ from designer.report.content import Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
 from designer.report.sections.topics import Topic, topics_table
-from designer.runbook.restores import repository_name
+from designer.report.single_rows import table_or_sentence
 
 
 def backup_chapter(evidence: Evidence) -> Section | None:
@@ -41,7 +41,7 @@ def backup_chapter(evidence: Evidence) -> Section | None:
     blocks = (
         Paragraph(_opening(design, plan), name="conclusion"),
         topics_table(msg("Topic"), msg("Design"), topics, caption=msg("The backup and its size"), name="sizing"),
-        _restores_table(assessment, plan, table),
+        table_or_sentence(_restores_table(assessment, plan, table)),
     )
     return Section(Chapter.BACKUP.heading, blocks)
 
@@ -113,7 +113,7 @@ def _copy_link(plan: BackupPlan) -> Message:
 def _capacity(plan: BackupPlan) -> Message:
     load = plan.load
     basis = msg(
-        "For {data} of data, a full backup takes {full} and a day's changes {increment}.",
+        "For {data} of data, a full backup is {full}, and each day adds {increment}.",
         data=gib_text(round(load.used_gib)),
         full=gib_text(round(load.full_gib)),
         increment=gib_text(ceil(load.increment_gib)),
@@ -124,7 +124,7 @@ def _capacity(plan: BackupPlan) -> Message:
     if plan.policy.owned:
         order = msg("Check that the existing backup has this capacity; none is bought.")
     caveat = msg("Have the vendor confirm a size for this much data.") if load.today_gib > MOST_FITTED_GIB else None
-    cloning = msg("The size requires block cloning (ReFS or XFS), with which full backups share their blocks.")
+    cloning = msg("This assumes block cloning (ReFS or XFS), which lets full backups share unchanged data.")
     needed = sentences(_needed_space(plan), cloning if plan.policy.block_cloning else None)
     return sentences(needed, order, basis, growth if load.growth_percent else None, caveat)
 
@@ -165,9 +165,9 @@ def _restore_topic(design: Design, plan: BackupPlan, table: RequirementTable) ->
 
 def _after_attack(policy: BackupPolicy) -> Message:
     if policy.clean_up_wait_s is None:
-        return msg("After ransomware, the clean-up and the search for a clean restore point come on top.")
+        return msg("After a ransomware attack, add the time to clean up and to find a clean restore point.")
     return msg(
-        "After ransomware, {time} is allowed for the clean-up, and the search for a clean restore point comes on top.",
+        "After a ransomware attack, we allow {time} to clean up. Add the time to find a clean restore point.",
         time=exact_duration_text(policy.clean_up_wait_s * US_PER_S),
     )
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from math import fsum
 
-from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_aside
+from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences, with_aside
 from designer.base.units import gib_text, rate_text
 from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
@@ -26,6 +26,7 @@ from designer.report.sections.waves import (
     total_copy_s,
     waves,
 )
+from designer.report.single_rows import table_or_sentence
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _LONGEST_BATCH = msg("Longest batch")
@@ -40,7 +41,7 @@ def implementation_chapter(evidence: Evidence) -> Section | None:
 def implementation_section(variant: AnalysedDesign) -> Section | None:
     """Return None for a design without nodes."""
     design = variant.design
-    plan = phases(design, variant.migration)
+    plan = phases(design)
     if not plan:
         return None
     all_waves = waves(design)
@@ -54,7 +55,7 @@ def implementation_section(variant: AnalysedDesign) -> Section | None:
     if moves:
         about_move = sentences(_window(len(moves)), _copy_rate(design), _too_large(moves), *_protection(design, moves))
         blocks.append(Paragraph(about_move, label=msg("The move."), name="move"))
-        blocks.append(_waves_table(design, all_waves))
+        blocks.append(table_or_sentence(_waves_table(design, all_waves)))
         blocks.append(Paragraph(_way_back(design), label=msg("The way back."), name="way-back"))
     return Section(Chapter.IMPLEMENTATION.heading, tuple(blocks))
 
@@ -62,17 +63,23 @@ def implementation_section(variant: AnalysedDesign) -> Section | None:
 def _phases_table(plan: Sequence[ImplementationPhase]) -> Table:
     table = TableBuilder(plan)
     table.add(msg("Phase"), lambda phase: Cell(phase.name, strong=True), share=0.1, least=72)
+    table.add(msg_in("who does it", "Who"), lambda phase: phase.who, share=0.1, least=56)
     table.add(msg("What is done"), lambda phase: phase.work, share=5)
-    table.add(msg("Exit criteria"), lambda phase: phase.exit_criteria, share=4)
+    table.add(msg("Complete when"), lambda phase: phase.exit_criteria, share=4)
     return table.build(msg("Phases from ordering to hand-over"), name="phases")
 
 
 def _window(vm_count: int) -> Message:
     times = {"window": time_text(WINDOW_S), "copying": time_text(MOST_COPY_S)}
     if vm_count <= MOST_BATCH_VMS:
-        return msg("We assume a maintenance window of {window} for each batch, with {copying} for copying.", **times)
+        return msg(
+            "The VMs move in batches. We assume a maintenance window of {window} for each batch, with {copying}"
+            " for copying.",
+            **times,
+        )
     return msg(
-        "We assume a maintenance window of {window} for each batch of up to {count} VMs, with {copying} for copying.",
+        "The VMs move in batches of up to {count}. We assume a maintenance window of {window} for each "
+        "batch, with {copying} for copying.",
         count=MOST_BATCH_VMS,
         **times,
     )
@@ -97,9 +104,9 @@ def _protection(design: Design, moves: Sequence[VmMove]) -> Iterator[Message]:
     rate_mbit = replication_mbit(design)
     rate = rate_text(round(rate_mbit))
     if any(move.mirrored_gib for move in moves) and 0 < rate_mbit < copy_mbit(design):
-        yield msg("The mirror limits its copying to {rate}.", rate=rate)
+        yield msg("Copying to a mirrored volume is limited to {rate} by the replication link.", rate=rate)
     if rate_mbit and any(move.replicated_gib for move in moves):
-        yield msg("A VM cannot fail over until its first replication ends, which runs at up to {rate}.", rate=rate)
+        yield msg("A VM can fail over only after its first replication, which runs at up to {rate}.", rate=rate)
 
 
 def _waves_table(design: Design, all_waves: Sequence[MoveWave]) -> Table:
@@ -133,7 +140,7 @@ def _times_s(wave: MoveWave, replication_rate: float) -> dict[Message, float]:
     return {
         msg("Copy time"): total_copy_s(wave.moves),
         _LONGEST_BATCH: max(map(total_copy_s, wave.batches)),
-        msg("Least replication time"): least_time_s(replicated_gib, replication_rate),
+        msg("First replication, at best"): least_time_s(replicated_gib, replication_rate),
     }
 
 
@@ -141,16 +148,16 @@ def _copy_rate(design: Design) -> Message:
     copy_rate = copy_mbit(design)
     rate = rate_text(copy_rate)
     if copy_rate < SOURCE_MBIT:
-        return msg("Whole disks are copied, at the {rate} of a server's management network.", rate=rate)
-    return msg("Whole disks are copied, at an assumed {rate}.", rate=rate)
+        return msg("The times are for copying whole disks at the {rate} of a server's management network.", rate=rate)
+    return msg("The times are for copying whole disks at an assumed {rate}.", rate=rate)
 
 
 def _way_back(design: Design) -> Message:
-    reused = msg("An original on reused equipment lasts only until that is set up anew, so back it up first.")
+    reused = msg("An original on reused equipment is erased when that equipment is reinstalled, so back it up first.")
     return sentences(
         msg(
-            "The originals are kept, turned off, until the hand-over. If a batch fails, they are started again, and "
-            "whatever was written since the move is lost unless it is copied back."
+            "The original VMs are turned off and kept until the hand-over. If a batch fails, its originals are "
+            "started again. Data written since the move is then lost, unless it is copied back."
         ),
         reused if reuses_equipment(design) else None,
     )
