@@ -37,6 +37,10 @@ def with_abbreviations_explained(
     return explained
 
 
+def explains_abbreviation(paragraph: Paragraph) -> bool:
+    return any(paragraph.name == explanation.name for explanation in _EXPLANATIONS.values())
+
+
 def _explained(blocks: tuple[Block, ...], pattern: str, translator: Translator) -> tuple[Block, ...] | None:
     """Insert the explanation; None if no block uses the term.
 

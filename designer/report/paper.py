@@ -11,6 +11,8 @@ LETTER_WIDTH, LETTER_HEIGHT = 612.0, 792.0
 MILLIMETRE = 72 / 25.4
 IMAGE_SHARE = 0.7
 MOST_REDUCED = 0.7
+MOST_EMPTY = 0.32
+"""The share of a page that may stay empty: a third, less the space that lies below a last line anyway."""
 STORY_TEXT_WIDTH = 176.0
 
 

@@ -7,7 +7,6 @@ from typing import assert_never
 
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import (
-    CondPageBreak,
     Flowable,
     ListFlowable,
     ListItem,
@@ -15,7 +14,6 @@ from reportlab.platypus import (
 )
 from reportlab.platypus import PageBreak as PdfPageBreak
 
-from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
 from designer.report.branding import figure_palette
 from designer.report.cards import CardRow, with_card_rows
@@ -47,6 +45,7 @@ from designer.report.content import (
     sections_with_levels,
 )
 from designer.report.paper import STORY_TEXT_WIDTH, Sheet
+from designer.report.references import figure_label, table_label
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.cards import CardsFlowable
 from designer.report.typesetting.commands import checklist_flowable, commands_flowable
@@ -92,13 +91,12 @@ _DEEPEST_HEADING = 3
 
 
 class BlockSetter:
-    """Converts blocks to flowables and numbers the figures and tables. A ``sheet`` replaces the template's."""
+    """Converts blocks to flowables. A ``sheet`` replaces the template's."""
 
     def __init__(self, document: Document, setter: Typesetter, sheet: Sheet | None = None) -> None:
         self._document = document
         self._setter = setter
-        self._figures = 0
-        self._tables = 0
+        self._captions = 0
         self._sections = 0
         self._brand = Brand(document.template)
         self._prose = ProseSetter(setter, self._brand.link)
@@ -152,7 +150,8 @@ class BlockSetter:
             case Table():
                 return self._table(block)
             case Facts():
-                return placed_whole_if_short(facts_flowable(block, setter, width))
+                above = [self._caption("", block.caption, TABLE_CAPTION, "table")] if block.caption else []
+                return placed_whole_if_short(facts_flowable(block, setter, width), *above)
             case Figure():
                 return [self._figure(block)]
             case Illustration():
@@ -160,19 +159,13 @@ class BlockSetter:
             case Storyboard():
                 return self._storyboard(block)
             case PageBreak():
-                return [self._page_break(block)]
+                return [PdfPageBreak()]
             case Landscape():
                 return self._landscape(block, level)
             case TableOfContents():
                 return self._contents(block.levels)
             case _:
                 assert_never(block)
-
-    def _page_break(self, block: PageBreak) -> Flowable:
-        """The space below the last line of text looks empty, so it does not count as used."""
-        if not block.if_full:
-            return PdfPageBreak()
-        return CondPageBreak((1 - block.if_full) * self._sheet.room_height - LOOKS[Look.BODY].leading)
 
     def _section(self, section: Section, level: int) -> list[Flowable]:
         if section.chapter == Chapter.SUMMARY:
@@ -244,9 +237,8 @@ class BlockSetter:
     def _table(self, table: Table) -> list[Flowable]:
         caption = None
         if table.caption:
-            self._tables += 1
-            number = msg("Table {number}", number=self._tables)
-            caption = self._caption(number, table.caption, TABLE_CAPTION, f"table-{self._tables}")
+            label = table_label(table.number) if table.number else ""
+            caption = self._caption(label, table.caption, TABLE_CAPTION, "table")
         return table_flowables(table, caption, self._setter, self._sheet.room_width, height=self._sheet.room_height)
 
     def _figure(self, figure: Figure) -> Flowable:
@@ -255,12 +247,12 @@ class BlockSetter:
         fitting = min(sheet.room_width / box.width, (sheet.room_height - 90) / box.height)
         scale = min(figure.scale if figure.scale is not None else 1.0, fitting)
         picture = Picture(figure.scene, scale, sheet.room_width, figure_palette(self._document.template, figure))
-        return Floating([gap(4), picture, self._figure_caption(figure.caption)])
+        return Floating([gap(4), picture, self._figure_caption(figure)])
 
     def _illustration(self, block: Illustration) -> Flowable:
         alt = self._setter.plain(block.alt, Face.REGULAR)
         picture = BitmapPicture(block.bitmap, alt, self._sheet.room_width, self._sheet.image_height)
-        return Kept([gap(4), picture, self._figure_caption(block.caption)])
+        return Kept([gap(4), picture, self._figure_caption(block)])
 
     def _storyboard(self, storyboard: Storyboard) -> list[Flowable]:
         sheet = self._sheet
@@ -269,18 +261,20 @@ class BlockSetter:
         room = (sheet.room_height - _STORY_CAPTION) / 2 - _FRAME_PADDING
         scale = min((sheet.room_width - STORY_TEXT_WIDTH) / widest, room / highest, 1.0)
         frames = [story_frame(frame, self._setter, scale=scale, width=sheet.room_width) for frame in storyboard.frames]
-        return [keep_with_next(self._figure_caption(storyboard.caption), frames[0]), *frames[1:]]
+        return [keep_with_next(self._figure_caption(storyboard), frames[0]), *frames[1:]]
 
-    def _figure_caption(self, text: Text) -> Flowable:
-        self._figures += 1
-        return self._caption(
-            msg("Figure {number}", number=self._figures), text, FIGURE_CAPTION, f"figure-{self._figures}"
-        )
+    def _figure_caption(self, figure: Figure | Illustration | Storyboard) -> Flowable:
+        label = figure_label(figure.number) if figure.number else ""
+        return self._caption(label, figure.caption, FIGURE_CAPTION, "figure")
 
-    def _caption(self, number: Text, text: Text, style: object, key: str) -> Flowable:
-        setter = self._setter
-        label = setter.markup(number, Face.SEMIBOLD)
-        return Anchored(f'<font name="{Face.SEMIBOLD.value}">{label}</font>\u2002{setter.markup(text)}', style, key=key)
+    def _caption(self, label: Text, text: Text, style: ParagraphStyle, kind: str) -> Flowable:
+        self._captions += 1
+        markup = self._setter.markup(text)
+        if label:
+            markup = (
+                f'<font name="{Face.SEMIBOLD.value}">{self._setter.markup(label, Face.SEMIBOLD)}</font>\u2002{markup}'
+            )
+        return Anchored(markup, style, key=f"{kind}-{self._captions}")
 
     def _landscape(self, block: Landscape, level: int) -> list[Flowable]:
         self._sheet = self._brand.landscape
@@ -307,7 +301,7 @@ def summary_height(
     *,
     looks: Mapping[Look, ParagraphStyle] = CLOSE_LOOKS,
 ) -> float:
-    """Return the summary's height. It is measured with a separate setter, so that no figure uses up a number."""
+    """Return the summary's height. It is measured with a separate setter, so that no heading uses up a key."""
     return stacked_height(BlockSetter(document, setter, sheet).summary(summary, looks), sheet)
 
 

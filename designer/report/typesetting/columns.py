@@ -53,6 +53,11 @@ def column_widths(
     return _wrapping_widths(needs, room)
 
 
+def least_width(columns: Sequence[Column], cells: Sequence[Sequence[tuple[float, float]]]) -> float:
+    """Return the width below which the table must break words."""
+    return fsum(_column_need(column, extents).least_width for column, extents in zip(columns, cells, strict=True))
+
+
 class _ColumnNeed(Struct, frozen=True):
     """The widths that a column asks for.
 
@@ -75,8 +80,8 @@ class _ColumnNeed(Struct, frozen=True):
 def _column_need(column: Column, extents: Sequence[tuple[float, float]]) -> _ColumnNeed:
     widest_word = max((word for word, _ in extents), default=0.0)
     widest_line = max((line for _, line in extents), default=0.0)
-    least_width = max(column.least, min(widest_word, _WIDE_WORD))
-    return _ColumnNeed(least_width, max(least_width, widest_line), column.share)
+    narrowest = max(column.least, min(widest_word, _WIDE_WORD))
+    return _ColumnNeed(narrowest, max(narrowest, widest_line), column.share)
 
 
 def _with_short_texts(need: _ColumnNeed, extents: Sequence[tuple[float, float]]) -> _ColumnNeed:

@@ -1,29 +1,31 @@
-"""Fill the rest of a page where a figure or an unsplit table does not fit.
+"""Fill the rest of a page where a figure does not fit.
 
-A figure is first reduced, until its text is of a note's size. If that is not enough, it *floats*: it is taken out of
+A figure is first reduced, as far as its text stays legible. If that is not enough, it *floats*: it is taken out of
 ReportLab's queue, the text after it fills the page, and it returns at the top of the next page. It returns earlier if
-something comes that must not overtake it, such as the next figure. Only one figure or table waits at a time.
+something comes that must not overtake it, such as the next figure. Only one figure waits at a time.
 """
 
 from reportlab.platypus import CondPageBreak, Flowable, FrameBreak, NextPageTemplate, PageBreak
 
-from designer.report.typesetting.flowables import Anchored, Kept, Picture, parts_in, stacked_height
+from designer.report.paper import MOST_EMPTY
+from designer.report.typesetting.flowables import (
+    Kept,
+    Picture,
+    is_chapter_heading,
+    is_figure_caption,
+    parts_in,
+    stacked_height,
+)
 from designer.report.typesetting.frames import TextFrame
 
-_SMALL_GAP = 0.2
+_SMALL_GAP = 0.12
 """The share of a page that is left empty rather than filled."""
-_LARGE_GAP = 0.35
-"""The share of a page that is filled even if a section must then begin without its opening figure."""
 _FIGURE_PARTS = 3
 """A figure is a gap, a picture and a caption."""
 
 
 class Floating(Kept):
     """A figure with its caption, which may wait for the next page."""
-
-
-class FloatingTable(Floating):
-    """A table that is not split. While it waits, figures may pass it too, since they are numbered apart."""
 
 
 class Floats:
@@ -34,7 +36,7 @@ class Floats:
         self._waiting_since_page = 0
         self._last_offered: Flowable | None = None
         self._put_off: Flowable | None = None
-        """The flowable that did not fit the end of the page while a figure or table waited."""
+        """The flowable that did not fit the end of the page while a figure waited."""
 
     def arrange(self, queue: list[Flowable], area: TextFrame, page: int) -> None:
         """Put first in the queue what comes next on this page, at the size at which it is to be placed.
@@ -43,6 +45,8 @@ class Floats:
         """
         self._bring_back_waiting(queue, page)
         self._avoid_putting_off_twice(queue, area)
+        if area.filled == 0 and area.is_shortened and not _can_begin(queue[0], area):
+            area.restore_height()
         _resize_picture(queue[0], area)
         if self._waiting is None:
             self._let_first_wait(queue, area, page)
@@ -61,7 +65,7 @@ class Floats:
         is_new_page = page != self._waiting_since_page
         if is_new_page and queue[0] is self._last_offered:
             self._put_off = queue[0]
-        if is_new_page or not _may_overtake(queue, self._waiting):
+        if is_new_page or not _may_overtake(queue):
             queue.insert(0, self._waiting)
             self._waiting = None
 
@@ -77,7 +81,7 @@ class Floats:
             queue.insert(0, FrameBreak())
 
     def _let_first_wait(self, queue: list[Flowable], area: TextFrame, page: int) -> None:
-        """Take a figure or table that does not fit out of the queue, if what follows can fill the page."""
+        """Take a figure that does not fit out of the queue, if what follows can fill the page."""
         _release_opening_figure(queue, area)
         if _should_first_wait(queue, area):
             self._waiting = queue.pop(0)
@@ -89,6 +93,8 @@ def _can_begin(flowable: Flowable, area: TextFrame) -> bool:
     """Whether the flowable, or a first part of it, fits the rest of the page."""
     if stacked_height([flowable], area.sheet) <= area.room_left:
         return True
+    if isinstance(flowable, Kept):
+        return False
     return bool(flowable.splitOn(None, area.sheet.room_width, area.room_left - flowable.getSpaceBefore()))
 
 
@@ -116,13 +122,13 @@ def _resize_picture(flowable: Flowable, area: TextFrame) -> None:
 def _release_opening_figure(queue: list[Flowable], area: TextFrame) -> None:
     """Let a figure float away from the heading and the text before it, if together they would leave a large gap."""
     group = queue[0]
-    if not isinstance(group, Kept) or area.room_left < _LARGE_GAP * area.sheet.room_height:
+    if not isinstance(group, Kept) or area.room_left < MOST_EMPTY * area.sheet.room_height:
         return
     opening, figure = group.parts[:-_FIGURE_PARTS], Floating(group.parts[-_FIGURE_PARTS:])
     if not opening or not isinstance(figure.parts[1], Picture):
         return
     is_too_tall = stacked_height(group.parts, area.sheet) > area.room_left
-    if is_too_tall and stacked_height(opening, area.sheet) < area.room_left and _may_overtake(queue[1:], figure):
+    if is_too_tall and stacked_height(opening, area.sheet) < area.room_left and _may_overtake(queue[1:]):
         queue[:1] = [Kept(opening), figure]
 
 
@@ -133,44 +139,17 @@ def _should_first_wait(queue: list[Flowable], area: TextFrame) -> bool:
     if stacked_height(first.parts, area.sheet) <= area.room_left:
         return False
     is_gap_worth_filling = area.room_left > _SMALL_GAP * area.sheet.room_height
-    return is_gap_worth_filling and _may_overtake(queue[1:], first)
+    return is_gap_worth_filling and _may_overtake(queue[1:])
 
 
-def _may_overtake(queue: list[Flowable], waiting: Floating) -> bool:
-    """Whether the first flowable of the queue may be placed before the one that waits."""
-    # ReportLab stops at an empty queue, so the waiting one must be back before the last flowable is taken.
-    if len(queue) < 2:
-        return False
-    if isinstance(queue[0], PageBreak | NextPageTemplate):
-        return False
-    if isinstance(waiting, FloatingTable):
-        return _may_overtake_table(queue[0])
-    return _may_overtake_figure(queue)
-
-
-def _may_overtake_table(following: Flowable) -> bool:
-    """Whether the flowable may be placed before a table that waits for the next page.
-
-    A table stays in its section, and before the next table.
-    """
-    if isinstance(following, CondPageBreak):  # it stands before a heading or a long table
-        return False
-    anchors = [part for part in parts_in(following) if isinstance(part, Anchored)]
-    return all(_is_figure_caption(anchor) for anchor in anchors)
-
-
-def _may_overtake_figure(queue: list[Flowable]) -> bool:
+def _may_overtake(queue: list[Flowable]) -> bool:
     """Whether the queue's first flowable may be placed before a figure that waits for the next page.
 
     A figure stays in its chapter, and before the next figure.
     """
-    if isinstance(queue[0], Floating):
+    # ReportLab stops at an empty queue, so the waiting one must be back before the last flowable is taken.
+    if len(queue) < 2 or isinstance(queue[0], PageBreak | NextPageTemplate | Floating):
         return False
     following = queue[1] if isinstance(queue[0], CondPageBreak) else queue[0]
     parts = parts_in(following)
-    opens_chapter = isinstance(parts[0], Anchored) and bool(parts[0].bookmark) and parts[0].level == 0
-    return not opens_chapter and not any(map(_is_figure_caption, parts))
-
-
-def _is_figure_caption(flowable: Flowable) -> bool:
-    return isinstance(flowable, Anchored) and flowable.key.startswith("figure")
+    return not is_chapter_heading(parts[0]) and not any(map(is_figure_caption, parts))

@@ -18,7 +18,7 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.report.content import Callout, StoryFrame, Tone
 from designer.report.images import Bitmap
-from designer.report.paper import MOST_REDUCED, Sheet
+from designer.report.paper import MOST_REDUCED, SMALLEST_TEXT, Sheet
 from designer.report.typesetting.marks import draw_marks
 from designer.report.typesetting.styles import (
     CALLOUT_TEXT,
@@ -29,7 +29,6 @@ from designer.report.typesetting.styles import (
     FRAME_TITLE,
     FRAME_WHY,
     GROUNDS,
-    NOTE_SIZE,
     TABLE_SIZE,
     colour,
 )
@@ -119,6 +118,14 @@ class Anchored(Paragraph):  # type: ignore[misc]  # reportlab has no types
         if self.bookmark:
             canvas.addOutlineEntry(self.bookmark, self.key, level=self.level, closed=int(self.level > 0))
         super().draw()
+
+
+def is_chapter_heading(flowable: Flowable) -> bool:
+    return isinstance(flowable, Anchored) and bool(flowable.bookmark) and flowable.level == 0
+
+
+def is_figure_caption(flowable: Flowable) -> bool:
+    return isinstance(flowable, Anchored) and flowable.key.startswith("figure")
 
 
 class ContentsLine(Flowable):  # type: ignore[misc]  # reportlab has no types
@@ -222,13 +229,13 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
         self._room = width
 
     def reduce_by(self, height: float) -> bool:
-        """Make the picture so much lower than at full scale; if its text would be less than a note's, restore that."""
+        """Make the picture so much lower than at full scale; if its text would become illegible, restore that."""
         self._scale = self._full_scale
         if height <= 0:
             return True
         scale = self._full_scale - (height + 1) / self._scene.bounds.height
         sizes = (text.size * transform.a for text, transform in texts_of(self._scene.marks))
-        if scale < MOST_REDUCED * self._full_scale or any(size * scale < NOTE_SIZE for size in sizes):
+        if scale < MOST_REDUCED * self._full_scale or any(size * scale < SMALLEST_TEXT for size in sizes):
             return False
         self._scale = scale
         return True
@@ -297,17 +304,13 @@ def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
     return made
 
 
-class StoryPicture(PdfTable):  # type: ignore[misc]  # reportlab has no types
-    """A storyboard frame with its text, sized so that two fill a page."""
-
-
 def story_frame(frame: StoryFrame, setter: Typesetter, *, scale: float, width: float) -> Flowable:
     """Place the diagram on the left and its description on the right."""
     box = frame.scene.bounds
     picture = Picture(frame.scene, scale, box.width * scale)
     words = _frame_words(frame, setter)
     left = box.width * scale
-    made = StoryPicture([[picture, "", words]], colWidths=[left, _FRAME_GAP, width - left - _FRAME_GAP], hAlign="LEFT")
+    made = PdfTable([[picture, "", words]], colWidths=[left, _FRAME_GAP, width - left - _FRAME_GAP], hAlign="LEFT")
     return styled(
         made,
         ("VALIGN", (0, 0), (-1, -1), "TOP"),

@@ -3,12 +3,19 @@
 from collections.abc import Callable
 
 from reportlab.pdfgen.canvas import Canvas
-from reportlab.platypus import Flowable, Frame
+from reportlab.platypus import Flowable, Frame, Spacer
 
 from designer.drawing.graphics.geometry import Rect
 from designer.report.paper import Sheet
 from designer.report.typesetting.cards import CardsFlowable
-from designer.report.typesetting.flowables import name_passage, passage_of
+from designer.report.typesetting.flowables import (
+    BitmapPicture,
+    Picture,
+    is_chapter_heading,
+    is_figure_caption,
+    name_passage,
+    passage_of,
+)
 from designer.report.typesetting.grid import Grid
 from designer.report.typesetting.regions import PassageRegion, add_region
 from designer.report.wording.names import note_name
@@ -29,6 +36,11 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
         self.is_trial = True
         self.filled = 0.0
         """The share of the page that is used."""
+        self.inked = 0.0
+        """The same without the space below the last flowable."""
+        self.has_stranded_figure = False
+        """Whether a figure is all that stands above the page's first chapter heading, or on the whole page."""
+        self._has_text = False
 
     @property
     def room_left(self) -> float:
@@ -37,14 +49,24 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
     def begin_page(self, more: float, *, is_trial: bool) -> None:
         """Begin an empty page whose foot is lower by ``more`` points."""
         self.y1, self.height = self.sheet.bottom - more, self.sheet.room_height + more
-        self.is_trial, self.filled = is_trial, 0.0
+        self.is_trial, self.filled, self.inked = is_trial, 0.0, 0.0
+        self.has_stranded_figure = self._has_text = False
+
+    @property
+    def is_shortened(self) -> bool:
+        return bool(self.height < self.sheet.room_height)
+
+    def restore_height(self) -> None:
+        self.y1, self.height = self.sheet.bottom, self.sheet.room_height
 
     def add(self, flowable: Flowable, canvas: Canvas, trySplit: int = 0) -> int:  # noqa: N803 - reportlab's name
         """Return 1 if the flowable fits."""
         draw = flowable.drawOn
 
         def place(target: Canvas, x: float, y: float, *spare: float, **options: float) -> None:
-            self.filled = (self.sheet.height - self.sheet.top - y + flowable.getSpaceAfter()) / self.sheet.room_height
+            self.inked = (self.sheet.height - self.sheet.top - y) / self.sheet.room_height
+            self.filled = self.inked + flowable.getSpaceAfter() / self.sheet.room_height
+            self._note_company(flowable)
             if not self.is_trial:
                 draw(target, x, y, *spare, **options)
                 self._note_region(flowable, target, y)
@@ -61,6 +83,16 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
         if name := passage_of(flowable):
             name_passage(parts, name)
         return parts
+
+    def _note_company(self, flowable: Flowable) -> None:
+        """A figure that opens the page is stranded until some text of its own chapter follows."""
+        if self._has_text or isinstance(flowable, Spacer) or is_figure_caption(flowable):
+            return
+        if isinstance(flowable, Picture | BitmapPicture):
+            self.has_stranded_figure = True
+            return
+        self._has_text = True
+        self.has_stranded_figure = self.has_stranded_figure and is_chapter_heading(flowable)
 
     def _note_cards(self, cards: CardsFlowable, canvas: Canvas, y: float) -> None:
         _, height = cards.wrapOn(canvas, self.sheet.room_width, self.height)

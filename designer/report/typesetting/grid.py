@@ -110,22 +110,27 @@ def header_row(cells: Sequence[GridCell]) -> GridRow:
 
 
 class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
-    """Rows below the ``repeated`` ones, which begin every page. It breaks inside a row only if it has tall rows."""
+    """Rows below the ``repeated`` ones, which begin every page, and the ``opening`` ones above those on the first.
+
+    It breaks inside a row only if it has tall rows.
+    """
 
     def __init__(
         self,
         rows: Sequence[GridRow],
         *,
         repeated: Sequence[GridRow] = (),
+        opening: Sequence[GridRow] = (),
         space: Padding = (0.0, 0.0),
         is_continued: bool = False,
     ) -> None:
         super().__init__()
         self._rows, self._repeated = rows, repeated
+        self._head = (*opening, *repeated)
         self._is_continued = is_continued
         self.spaceBefore, self.spaceAfter = space
         self.width = fsum(cell.width for cell in (repeated or rows)[0].cells)
-        self.height = fsum(row.height for row in (*repeated, *rows))
+        self.height = fsum(row.height for row in (*self._head, *rows))
 
     @property
     def has_assumed(self) -> bool:
@@ -139,14 +144,14 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
     def start_height(self) -> float:
         """The least that can stand at the foot of a page: the header, and the rows that stay with the first."""
         heights = (min(row.height, _HIGH_ROW) for row in self._first_rows())  # a higher row is split
-        return fsum(row.height for row in self._repeated) + fsum(heights)
+        return fsum(row.height for row in self._head) + fsum(heights)
 
     def wrap(self, _available_width: float, _available_height: float) -> tuple[float, float]:
         return self.width, self.height
 
     def split(self, _available_width: float, available_height: float) -> list[Flowable]:
         """Return the part that fits and the rest. An empty list tells ReportLab to try again on the next page."""
-        room = available_height - fsum(row.height for row in self._repeated)
+        room = available_height - fsum(row.height for row in self._head)
         fitting_count = 0
         for row in self._rows:
             if row.height > room:
@@ -164,7 +169,7 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
         return [] if parts is None else parts
 
     def draw(self) -> None:
-        rows = (*self._repeated, *self._rows)
+        rows = (*self._head, *self._rows)
         edges = list(accumulate((-row.height for row in rows), initial=self.height))
         for row, top in zip(rows, edges, strict=False):
             row.draw_cells(self.canv, top)
@@ -210,6 +215,6 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
 
     def _parts(self, upper: Sequence[GridRow], lower: Sequence[GridRow]) -> list[Flowable]:
         return [
-            Grid(upper, repeated=self._repeated, space=(self.spaceBefore, 0.0)),
+            Grid(upper, repeated=self._head, space=(self.spaceBefore, 0.0)),
             Grid(lower, repeated=self._repeated, space=(0.0, self.spaceAfter), is_continued=True),
         ]

@@ -1,66 +1,84 @@
-"""Adjust page heights to avoid nearly empty last pages.
+"""Mend a page that looks unfinished by changing the height of the pages before it.
 
-A part is the content between two forced page breaks. If its last page would hold only a few lines, its pages are made
-slightly taller to absorb them, or shorter to fill the last page.
+Suppose that page 7 is half empty, because the figure that ends its chapter needs page 8. If page 6 ends a quarter
+earlier, its last lines move on, and each of the two pages is a quarter empty. In the same way, a figure that would be
+all that a page has of its chapter gets a few lines for company. A last page with only a few lines may instead
+disappear, if the pages before it are slightly taller.
+
+This module only proposes heights. ``passes`` tries them, and keeps those that lower the ``fault_of`` the pages.
 """
+
+from collections.abc import Iterator, Sequence
+from math import fsum
 
 from msgspec import Struct
 
-from designer.report.paper import Sheet
+from designer.report.paper import MOST_EMPTY, Sheet
+
+ExtraHeights = dict[int, float]
+"""By a page's index: the points by which it is taller than its sheet says. They are negative for a shorter page."""
 
 _LEFTOVER = 0.25
-"""A last page filled less than this counts as nearly empty."""
-_LOWER_FOOT, _HIGHER_FEET = 12.0, (-24.0, -52.0)
-"""Height adjustments in the order tried: taller if the margin allows, then shorter."""
-_LEAST_MARGIN = 52.0
+"""The last page of the document is nearly empty if it is filled less than this."""
+_LOWER_FOOT, _LEAST_MARGIN = 12.0, 52.0
+_MOST_SHARING = 4
+"""So many pages before a gap may each take a share of it."""
+_COMPANY = 20.0
+"""The points by which a page is cut, so that its last paragraph or its last rows move on."""
+_STRANDED_FAULT = 0.02
+"""A stranded figure is as bad as a gap that is too large by this share of a page."""
 
 
-class PartEnd(Struct, frozen=True):
-    """The layout result of a part: its page count and the fill of its last page, from 0 to 1.
+class PageEnd(Struct, frozen=True):
+    """How a page came out. ``filled`` is the share of its sheet's text area that is used.
 
-    ``is_measured`` means that its figures are sized to fill the pages, so the pages must not be shortened.
+    A *part* is a run of pages between two forced breaks. A page ``has_stranded_figure`` if it has nothing of a chapter
+    but a figure.
     """
 
-    pages: int
+    sheet: Sheet
     filled: float
-    is_measured: bool = False
-
-    @property
-    def is_leftover(self) -> bool:
-        """Whether the last page is nearly empty."""
-        return self.pages > 1 and self.filled < _LEFTOVER
+    part: int
+    has_stranded_figure: bool = False
 
 
-class PartHeights:
-    """The height adjustments tried for each part, and the next one to use. The first pass uses none."""
-
-    def __init__(self) -> None:
-        self._tried: list[dict[float, PartEnd]] = []
-        self._more: list[float] = []
-
-    def more(self, part: int) -> float:
-        """Return the extra page height of this part in points; may be negative."""
-        return self._more[part] if part < len(self._more) else 0.0
-
-    def learn(self, part: int, sheet: Sheet, end: PartEnd) -> None:
-        """Record the part's layout result and choose its adjustment for the next pass."""
-        while len(self._more) <= part:
-            self._more.append(0.0)
-            self._tried.append({})
-        tried = self._tried[part]
-        tried[self._more[part]] = end
-        has_gained_pages = end.pages > tried[0.0].pages
-        if not has_gained_pages and not end.is_leftover:
-            return
-        candidates: list[float] = []
-        if sheet.bottom - _LOWER_FOOT >= _LEAST_MARGIN:
-            candidates.append(_LOWER_FOOT)
-        if not end.is_measured:
-            candidates += _HIGHER_FEET
-        untried = [more for more in candidates if more not in tried]
-        self._more[part] = untried[0] if untried else _best(tried)
+def fault_of(pages: Sequence[PageEnd]) -> float:
+    """Return how far the pages are from looking finished; 0 if they do."""
+    gaps = fsum(_lacking_share(pages, index) for index in range(len(pages)))
+    return gaps + _STRANDED_FAULT * sum(page.has_stranded_figure for page in pages)
 
 
-def _best(tried: dict[float, PartEnd]) -> float:
-    """Choose the fewest pages, then the fullest last page, then the smallest adjustment."""
-    return min(tried, key=lambda more: (tried[more].pages, -tried[more].filled, abs(more)))
+def is_unfinished(pages: Sequence[PageEnd], index: int) -> bool:
+    return pages[index].has_stranded_figure or _lacking_share(pages, index) > 0
+
+
+def remedies(pages: Sequence[PageEnd], index: int) -> Iterator[ExtraHeights]:
+    """Yield the heights that may mend the page at this index, the least visible change first."""
+    page = pages[index]
+    earlier = [place for place in range(index) if pages[place].part == page.part]
+    lacking = _lacking_share(pages, index)
+    if not earlier or not is_unfinished(pages, index):
+        return
+
+    can_be_taller = page.sheet.bottom - _LOWER_FOOT >= _LEAST_MARGIN
+    if can_be_taller and page.filled < _LEFTOVER:
+        yield dict.fromkeys(earlier, _LOWER_FOOT)
+
+    room = page.sheet.room_height
+    if page.has_stranded_figure:
+        yield {index - 1: (pages[index - 1].filled - 1) * room - _COMPANY}
+    if not lacking:
+        return
+    for count in range(1, min(len(earlier), _MOST_SHARING) + 1):
+        sharing = earlier[-count:]
+        # The last page of the document need not be as full as the others, so they give it only what it lacks.
+        wanted = page.filled + lacking + _COMPANY / room if index == len(pages) - 1 else None
+        content = page.filled + fsum(pages[place].filled for place in sharing)
+        even_fill = content / (count + 1) if wanted is None else (content - wanted) / count
+        if even_fill > 1 - MOST_EMPTY:
+            yield dict.fromkeys(sharing, min(even_fill - 1, 0.0) * room + _COMPANY / 2)
+
+
+def _lacking_share(pages: Sequence[PageEnd], index: int) -> float:
+    least_fill = _LEFTOVER if index == len(pages) - 1 else 1 - MOST_EMPTY
+    return max(least_fill - pages[index].filled, 0.0)

@@ -12,7 +12,6 @@ from reportlab.platypus import PageBreak as PdfPageBreak
 
 from designer.report.content import Block, Callout, Figure, Look, Section, Storyboard, Table, TableOfContents
 from designer.report.paper import Sheet
-from designer.report.typesetting.floats import FloatingTable
 from designer.report.typesetting.flowables import Kept, keep_with_next, parts_in, stacked_height
 from designer.report.typesetting.styles import HEADINGS, LOOKS
 from designer.report.typesetting.tables import ROOM_FOR_START
@@ -25,11 +24,9 @@ HEADING_HEIGHT = {
 }
 _ROOM_FROM_HEADING = {1: 150.0, 2: 110.0, 3: 65.0}
 """By heading level: the space a heading needs below it, or it moves to the next page."""
-_TALLEST_UNBROKEN_SECTION = {1: 340.0, 2: 340.0, 3: 110.0}
-_MOST_FOR_OPENING = 0.3
-"""The share of a page that a chapter's opening may ask for, and so leave empty."""
-_MOST_FOR_WHOLE_TABLE = 0.48
-"""The same for a table that is not split: just under half, so that it usually follows its heading."""
+_TALLEST_UNBROKEN_SECTION = {1: 210.0, 2: 210.0, 3: 110.0}
+_MOST_FOR_OPENING = 0.24
+"""The share of a page that an opening may ask for below its heading, and so leave empty."""
 _TALLEST_LEAD_IN = 75.0
 """More text than these five lines may end a page without the table that follows it."""
 _FEW_FLOWABLES = 6
@@ -97,7 +94,7 @@ def _keep_introduction(body: list[Flowable], sheet: Sheet) -> list[Flowable]:
     if isinstance(first, CondPageBreak):
         room = stacked_height([introduction], sheet) + first.height
         if not isinstance(rest[0], Kept):
-            return [CondPageBreak(min(room, sheet.room_height / 2)), introduction, *rest]
+            return [CondPageBreak(min(room, _MOST_FOR_OPENING * sheet.room_height)), introduction, *rest]
         first, *rest = rest
     return [keep_with_next(introduction, first), *rest]
 
@@ -151,12 +148,6 @@ def _keep_heading(
     if first is not None and _is_tall_text(first, sheet):
         room = max(room, HEADING_HEIGHT[level] + ROOM_FOR_START)
         return [CondPageBreak(room), heading, *body]
-
-    # A tall table that is not split may wait for the next page, if what follows it can stand below the heading.
-    if isinstance(first, FloatingTable) and len(body) > 1 and not isinstance(body[1], FloatingTable):
-        most_room = _MOST_FOR_WHOLE_TABLE * sheet.room_height
-        if HEADING_HEIGHT[level] + stacked_height([first], sheet) > most_room:
-            return [CondPageBreak(most_room), heading, *body]
 
     # A short section needs no more room than it takes.
     if len(body) <= _FEW_FLOWABLES:

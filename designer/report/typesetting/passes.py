@@ -7,60 +7,53 @@ from collections.abc import Iterator
 
 from designer.report.typesetting.flowables import Places
 from designer.report.typesetting.frames import TextFrame
-from designer.report.typesetting.page_balance import PartEnd, PartHeights
+from designer.report.typesetting.page_balance import ExtraHeights, PageEnd, fault_of, is_unfinished, remedies
 
-MOST_TRIALS = 8
+MOST_TRIALS = 12
 
 
 class LayoutPass:
-    """One layout of all pages. It prints the ``earlier_places`` of the pass before, and records its own ``places``.
+    """One layout of all pages. It prints the ``earlier_places`` of a trial, and records its own ``places``."""
 
-    It also follows the *parts*, which are the runs of pages between two forced page breaks.
-    """
-
-    def __init__(self, heights: PartHeights, earlier_places: Places, *, is_trial: bool, is_first: bool = False) -> None:
+    def __init__(
+        self, heights: ExtraHeights, earlier_places: Places, *, is_trial: bool, is_first: bool = False
+    ) -> None:
+        self.heights = heights
         self.is_trial = is_trial
         self.is_first = is_first
         self.earlier_places = earlier_places
         self.places = Places()
-        self.has_changed_heights = False
-        self._heights = heights
+        self.pages: list[PageEnd] = []
         self._part = 0
-        self._part_first_page = 1
-        self._part_needs_full_height = False
 
     @property
     def extra_height(self) -> float:
-        """The points by which the pages of the current part are taller than the sheet says; may be negative."""
-        return self._heights.more(self._part)
+        """The points by which the page that begins is taller than its sheet says; may be negative."""
+        return self.heights.get(len(self.pages), 0.0)
 
-    def keep_full_height(self) -> None:
-        """Forbid shorter pages in the current part."""
-        self._part_needs_full_height = True
+    def end_page(self, area: TextFrame) -> None:
+        self.pages.append(PageEnd(area.sheet, area.inked, self._part, area.has_stranded_figure))
 
-    def end_part(self, last_page: int, area: TextFrame) -> None:
-        """Go on to the next part. A trial first chooses the page height that this part gets in the next pass."""
-        page_count = last_page - self._part_first_page + 1
-        if page_count < 1:
-            return  # nothing follows a break at the end of the document
-        if self.is_trial:
-            tried_height = self.extra_height
-            self._heights.learn(self._part, area.sheet, PartEnd(page_count, area.filled, self._part_needs_full_height))
-            if self.extra_height != tried_height:
-                self.has_changed_heights = True
+    def end_part(self) -> None:
+        """Note a forced page break, across which no page can hand anything on."""
         self._part += 1
-        self._part_first_page = last_page + 1
-        self._part_needs_full_height = False
 
 
 def layout_passes() -> Iterator[LayoutPass]:
     """Yield the passes of one document. The caller lays out each before it takes the next."""
-    heights = PartHeights()
-    places = Places()
-    for trial_index in range(MOST_TRIALS):
-        trial = LayoutPass(heights, places, is_trial=True, is_first=trial_index == 0)
-        yield trial
-        places = trial.places
-        if not trial.has_changed_heights:
-            break
-    yield LayoutPass(heights, places, is_trial=False)
+    best = LayoutPass({}, Places(), is_trial=True, is_first=True)
+    yield best
+    trial_count, index = 1, 0
+    while index < len(best.pages):
+        for heights in remedies(best.pages, index):
+            if trial_count == MOST_TRIALS:
+                break
+            trial = LayoutPass(best.heights | heights, Places(), is_trial=True)
+            trial_count += 1
+            yield trial
+            if fault_of(trial.pages) < fault_of(best.pages):
+                best = trial
+                if index >= len(best.pages) or not is_unfinished(best.pages, index):
+                    break
+        index += 1
+    yield LayoutPass(best.heights, best.places, is_trial=False)

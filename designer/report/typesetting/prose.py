@@ -33,6 +33,8 @@ _QUOTE = LOOKS[Look.BODY].clone("quote", leftIndent=_INDENT, rightIndent=_INDENT
 _HEAD_LINES = 8
 """A header row with more lines is not repeated."""
 _DIGIT = 6.1
+_MOST_LEFT_BY_ADDRESS = 0.3
+"""An address moves to the next line whole if that leaves no more than this share of a line empty."""
 _AROUND_TABLE = (4.0, 10.0)
 
 
@@ -63,6 +65,8 @@ class ProseSetter:
         return Paragraph(bullet + (self._markup(entry.spans, style) or "\u00a0"), style)
 
     def paragraph(self, spans: Spans, style: ParagraphStyle) -> Flowable:
+        if any(span.link for span in spans):  # an address that is longer than its line then breaks at a slash
+            style = style.clone(f"{style.name}-linked", uriWasteReduce=_MOST_LEFT_BY_ADDRESS)
         return Paragraph(self._markup(spans, style), style)
 
     def _markup(self, spans: Spans, style: ParagraphStyle) -> str:

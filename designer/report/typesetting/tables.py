@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from copy import replace
 from functools import cache
+from itertools import pairwise
 from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
@@ -27,8 +28,7 @@ from designer.report.content import (
 from designer.report.origins import ASSUMED
 from designer.report.paper import PORTRAIT
 from designer.report.typesetting.brand import Brand
-from designer.report.typesetting.columns import column_widths, picture_scale, pictured_widths
-from designer.report.typesetting.floats import FloatingTable
+from designer.report.typesetting.columns import column_widths, least_width, picture_scale, pictured_widths
 from designer.report.typesetting.flowables import Kept, Picture, name_passage, styled
 from designer.report.typesetting.grid import (
     HAIRLINE,
@@ -59,10 +59,12 @@ from designer.report.typesetting.text import Typesetter
 
 SHORT_TABLE = 170.0
 ROOM_FOR_START = 110.0
+_ROOM_FOR_WHOLE = 0.24
+"""A table that is best read whole begins only where this share of the page is left."""
 _CAPTION_ROOM = 36.0
 HEAD_IN_TWO_LINES = 0.62
 _MARK_BESIDE_FIGURE = 12
-_AFTER_FIGURES = 7.0
+_AFTER_FIGURES, _AFTER_TEXT = 7.0, 4.0
 _BEFORE_TABLE, _AFTER_TABLE = 6.0, 16.0
 FACT_NAME_WIDTH = 130.0
 _ABOVE_GROUP = 6.0
@@ -72,17 +74,26 @@ def table_flowables(
     table: Table, caption: Flowable | None, setter: Typesetter, width: float, *, height: float = PORTRAIT.room_height
 ) -> list[Flowable]:
     """Return the caption, if any, and the table with its notes; ``width`` and ``height`` are a page's text area."""
-    head, rows = _rows(table, setter, width)
+    extents = _measured(table, setter)
+    gutters = _gutters(table, width - least_width(table.columns, extents))
+    padded = [
+        [(word + gutter, line + gutter) for word, line in texts] for texts, gutter in zip(extents, gutters, strict=True)
+    ]
+    widths = pictured_widths(table, column_widths(table.columns, padded, width))
+    head, rows = _rows(table, setter, widths, gutters)
     if table.row_names:
         return _named_rows(head, rows, table.row_names)
     notes = _notes(table, setter, width)
-    made = Grid([*rows, *notes], repeated=head, space=(0.0, 0.0 if notes else _AFTER_TABLE))
+    made = Grid(
+        [*rows, *notes],
+        repeated=head,
+        opening=_picture_rows(table, widths),
+        space=(0.0, 0.0 if notes else _AFTER_TABLE),
+    )
     if caption is None:
         made.spaceBefore = _BEFORE_TABLE
     above = [] if caption is None else [caption]
-    if table.whole and made.height + _CAPTION_ROOM <= height:
-        return [FloatingTable([*above, made])]
-    return placed_whole_if_short(made, *above)
+    return placed_whole_if_short(made, *above, least_room=_ROOM_FOR_WHOLE * height if table.whole else ROOM_FOR_START)
 
 
 def _named_rows(head: Sequence[GridRow], rows: Sequence[GridRow], names: Sequence[str]) -> list[Flowable]:
@@ -94,11 +105,11 @@ def _named_rows(head: Sequence[GridRow], rows: Sequence[GridRow], names: Sequenc
     return list(grids)
 
 
-def placed_whole_if_short(grid: Grid, *above: Flowable) -> list[Flowable]:
+def placed_whole_if_short(grid: Grid, *above: Flowable, least_room: float = ROOM_FOR_START) -> list[Flowable]:
     """Keep a short table on one page, and begin a long one only where a few rows fit."""
     if grid.height <= SHORT_TABLE:
         return [Kept([*above, grid])]
-    room = max(ROOM_FOR_START, grid.start_height + _CAPTION_ROOM * len(above))
+    room = max(least_room, grid.start_height + _CAPTION_ROOM * len(above))
     return [CondPageBreak(room), *above, grid]
 
 
@@ -139,16 +150,17 @@ def key_figures_flowable(figures: KeyFigures, setter: Typesetter, width: float) 
     )
 
 
-def _rows(table: Table, setter: Typesetter, width: float) -> tuple[list[GridRow], list[GridRow]]:
+def _rows(
+    table: Table, setter: Typesetter, widths: Sequence[float], gutters: Sequence[float]
+) -> tuple[list[GridRow], list[GridRow]]:
     """Return the rows of the header and those below it."""
-    widths = pictured_widths(table, column_widths(table.columns, _measured(table, setter), width))
+    width = fsum(widths)
     close = _after_figures(table)
     columns = []
     for at, column in enumerate(table.columns):
-        padding = (CELL_PADDING + _AFTER_FIGURES, CELL_PADDING) if at in close else SIDES
+        padding = (CELL_PADDING + _AFTER_FIGURES * (at in close), CELL_PADDING + gutters[at])
         columns.append((column, widths[at], padding, _has_mark(table, at)))
     head = [
-        *_picture_rows(table, widths),
         header_row([GridCell(_head(column, setter, hang=hang), room, sides) for column, room, sides, hang in columns]),
     ]
     tint = setter.fill(Role.PRIMARY_TINT)
@@ -211,6 +223,16 @@ def _after_figures(table: Table) -> list[int]:
     """Return the left-aligned columns that follow a right-aligned one and need extra padding."""
     aligned = [column.align for column in table.columns]
     return [at for at in range(1, len(aligned)) if aligned[at - 1] is Align.RIGHT and aligned[at] is Align.LEFT]
+
+
+def _gutters(table: Table, spare_width: float) -> list[float]:
+    """Return the extra padding after each column, so that a full line of text does not read on into the next cell.
+
+    It takes only of the width that the table's words leave.
+    """
+    gutter = min(_AFTER_TEXT, max(spare_width - 1, 0.0) / len(table.columns))
+    aligns = [column.align for column in table.columns]
+    return [*(gutter if pair == (Align.LEFT, Align.LEFT) else 0.0 for pair in pairwise(aligns)), 0.0]
 
 
 def _has_mark(table: Table, at: int) -> bool:

@@ -4,7 +4,6 @@ import io
 from collections.abc import Callable
 from copy import replace
 from functools import partial
-from itertools import takewhile
 from typing import assert_never
 
 from docx.document import Document as WordFile
@@ -58,7 +57,6 @@ from designer.report.office.word.tables import (
     add_key_figures,
     add_plain_table,
     add_table,
-    table_height,
 )
 from designer.report.office.word.vector_pictures import add_svg
 from designer.report.paper import IMAGE_SHARE, LANDSCAPE, MOST_REDUCED, STORY_TEXT_WIDTH
@@ -82,8 +80,6 @@ _SUMMARY_STYLES = {
 _SUMMARY_SHARE, _SUMMARY_SHARE_IN_OWN_FONT = 0.97, 0.9
 """The share of a page that the summary may fill as the PDF sets it, since Word's lines and fonts can be larger."""
 _ROOM_AROUND_FIGURE = 100.0
-_PARAGRAPH_ROOM = 60.0
-_LARGE_GAP = 280.0
 _ROOM_AROUND_FRAME = 44.0
 _COVER_LOGO = (150.0, 44.0)
 _COVER_TEXTS, _COVER_FACT = 380.0, 18.0
@@ -91,7 +87,7 @@ _SMALLEST_PICTURE = 40.0
 
 
 class Body:
-    """Writes one document into a flow, and numbers its figures and tables."""
+    """Writes one document into a flow."""
 
     def __init__(self, file: WordFile, document: Document, flow: BodyWriter, progress: Callable[[float], None]) -> None:
         self._file = file
@@ -100,7 +96,6 @@ class Body:
         self._progress = progress
         self._contents = ContentsWriter(flow, document.blocks)
         self._figures, self._tables = sequences(flow.translator)
-        self._captions = {self._figures: 0, self._tables: 0}
         self._sections = self._pictures = self._done = 0
         self._total = sum(1 for _ in walk(document.blocks))
         self._portrait = self._landscape = flow.setup
@@ -169,11 +164,13 @@ class Body:
                 add_key_figures(flow, block)
             case Table():
                 if block.caption:
-                    self._caption(self._tables, "Table Caption", block.caption)
+                    self._caption(self._tables, "Table Caption", block.caption, block.number)
                 add_table(flow, block, self._picture)
             case PlainTable():
                 add_plain_table(flow, block)
             case Facts():
+                if block.caption:
+                    self._caption(self._tables, "Table Caption", block.caption)
                 add_facts(flow, block)
             case Figure():
                 self._figure(block)
@@ -182,7 +179,7 @@ class Body:
             case Storyboard():
                 self._storyboard(block)
             case PageBreak():
-                flow.break_page(block.if_full)
+                flow.break_page()
             case Landscape():
                 flow.turn(self._landscape)
                 self._blocks(block.blocks, level)
@@ -209,7 +206,7 @@ class Body:
         if section.chapter == Chapter.SUMMARY:
             self._summary(section)
         else:
-            self._blocks(self._in_filling_order(section.blocks), level + 1)
+            self._blocks(section.blocks, level + 1)
 
     def _summary(self, summary: Section) -> None:
         flow = self._flow
@@ -222,19 +219,6 @@ class Body:
                 add_cards(flow, part)
             else:
                 self._blocks((part,), 2)
-
-    def _in_filling_order(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
-        """Word floats nothing. If the opening table needs the next page, the text and figure after it fill this one."""
-        flow = self._flow
-        opening = tuple(takewhile(lambda block: isinstance(block, Paragraph), blocks))
-        match blocks[len(opening) :]:
-            case (Table(whole=True) as table, *rest):
-                others = (*opening, *rest)
-                figure_place = count_before_figure(others)
-                needed = table_height(flow, table) + _PARAGRAPH_ROOM * len(opening)
-                if figure_place and _LARGE_GAP < flow.room_left < needed:
-                    return (*others[: figure_place + 1], table, *others[figure_place + 1 :])
-        return blocks
 
     def _nested_list(self, block: NestedList) -> None:
         flow = self._flow
@@ -255,11 +239,11 @@ class Body:
                 }
                 flow.add_spans("List Number", entry.spans, numbers)
 
-    def _caption(self, series: Sequence, style: str, text: Text) -> None:
-        flow = self._flow
-        self._captions[series] += 1
-        number = self._captions[series]
-        label = run(series.before) + field(f"SEQ {series.name} \\* ARABIC", str(number)) + run(f"{series.after}\u2002")
+    def _caption(self, series: Sequence, style: str, text: Text, number: int = 0) -> None:
+        flow, label = self._flow, ""
+        if number:
+            counter = field(f"SEQ {series.name} \\* ARABIC", str(number))
+            label = run(series.before) + counter + run(f"{series.after}\u2002")
         flow.add(style, label + flow.run(text), flow.text(text))
 
     def _figure(self, figure: Figure) -> None:
@@ -271,19 +255,19 @@ class Body:
         scale = _fitting([figure.scene], width, height - _ROOM_AROUND_FIGURE, most=most)
         drawn = self._picture(figure.scene, scale, figure.alt, figure_palette(self._document.template, figure))
         self._flow.add("Figure", drawn, height=figure.scene.bounds.height * scale)
-        self._caption(self._figures, "caption", figure.caption)
+        self._caption(self._figures, "caption", figure.caption, figure.number)
 
     def _illustration(self, block: Illustration) -> None:
         width, height = self._flow.room
         size = block.bitmap.printed_size(width, IMAGE_SHARE * height)
         self._flow.add("Figure", self._image(block.bitmap.data, size, self._flow.text(block.alt)), height=size[1])
-        self._caption(self._figures, "caption", block.caption)
+        self._caption(self._figures, "caption", block.caption, block.number)
 
     def _storyboard(self, story: Storyboard) -> None:
         flow = self._flow
         width, height = flow.room
         scenes = [frame.scene for frame in story.frames]
-        self._caption(self._figures, "Table Caption", story.caption)
+        self._caption(self._figures, "Table Caption", story.caption, story.number)
         scale = _fitting(scenes, width - STORY_TEXT_WIDTH - 12, height / 2 - _ROOM_AROUND_FRAME)
         frames = (self._frame(story, frame, scale) for frame in story.frames)
         left = max((scene.bounds.width for scene in scenes), default=0) * scale + 12

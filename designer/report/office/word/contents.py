@@ -2,10 +2,11 @@
 
 from msgspec import Struct
 
-from designer.base.texts import Translator, msg
+from designer.base.texts import Translator
 from designer.report.content import Block, sections_with_levels
 from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import FIELD_END, TAB, field, field_start, run
+from designer.report.references import figure_label, table_label
 
 _LAST_TOGETHER = 6
 """The fewest entries on the last page of a list."""
@@ -21,7 +22,7 @@ class Sequence(Struct, frozen=True):
 
 def sequences(translator: Translator) -> tuple[Sequence, Sequence]:
     """Return the series of figures and of tables."""
-    labels = (msg("Figure {number}", number="|"), msg("Table {number}", number="|"))
+    labels = (figure_label("|"), table_label("|"))
     figures, tables = (
         Sequence((before + after).split()[0], before, after)
         for before, after in (translator.render(label).split("|") for label in labels)

@@ -59,10 +59,6 @@ class BodyWriter:
         sheet = (self._next_setup or self.setup).sheet
         return sheet.room_width, sheet.room_height
 
-    @property
-    def room_left(self) -> float:
-        return self.room[1] - self._used
-
     def skip_pages(self, count: int) -> None:
         """Count the pages that stand before the first paragraph."""
         self.page = self._started_page = count + 1
@@ -117,11 +113,10 @@ class BodyWriter:
         number = len(self.pages) + len(self._waiting) + 1000
         return f'<w:bookmarkStart w:id="{number}" w:name="{name}"/>{runs}<w:bookmarkEnd w:id="{number}"/>'
 
-    def break_page(self, if_full: float = 0.0) -> None:
-        """Start a new page, unless this one would hold only a few overflowing lines, or less than ``if_full``."""
+    def break_page(self) -> None:
+        """Start a new page, unless this one would hold only a few overflowing lines."""
         is_overflow = self.page != self._started_page and self._used <= self.room[1] * _NEARLY_EMPTY
-        may_overflow = if_full > 0 and self.room_left < self.room[1] * _NEARLY_EMPTY  # Word may need more room
-        if not is_overflow and not may_overflow and self._used >= self.room[1] * if_full:
+        if not is_overflow:
             self._breaks = True
 
     def turn(self, setup: PageSetup) -> None:

@@ -29,6 +29,7 @@ from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import attribute, paragraph, run, twips
 from designer.report.office.word.styles import INSET, shading
 from designer.report.origins import ASSUMED, assumed_note
+from designer.report.paper import MOST_EMPTY
 from designer.report.terms import STATUS_SIGNS
 from designer.report.typesetting.columns import column_widths, picture_scale, pictured_widths
 from designer.report.typesetting.kept_rows import kept_for_items, rows_kept_with_next
@@ -76,20 +77,12 @@ def add_table(flow: BodyWriter, table: Table, draw: Callable[[Scene, float, Text
         )
         head = [*head[:first], *([picture, *lines] for picture, lines in zip(pictures, head[first:], strict=True))]
     note = " ".join(filter(None, map(flow.text, notes)))
-    texts, height = (flow.text(table.caption), note), flow.room[1] if table.whole else SHORT_TABLE
+    texts, height = (flow.text(table.caption), note), MOST_EMPTY * flow.room[1] if table.whole else SHORT_TABLE
     add_grid(
         flow, "Design Table", widths, rows, head=head, texts=texts, whole_up_to=height, kept=rows_kept_with_next(table)
     )
     if is_explained:
         flow.footnote_page = flow.page
-
-
-def table_height(flow: BodyWriter, table: Table) -> float:
-    """Estimate the height of the rows and the note."""
-    head, rows = _head_and_rows(flow, table)
-    widths = _widths(flow, table.columns, head, rows)
-    note_height = flow.height("Table Note", flow.text(table.note), flow.room[0])
-    return fsum(_height(flow, row, widths) for row in (head, *rows)) + note_height
 
 
 def add_plain_table(flow: BodyWriter, table: PlainTable) -> None:
@@ -108,7 +101,11 @@ def add_facts(flow: BodyWriter, facts: Facts) -> None:
     rows = [[[_line(flow, name, "Fact Name")], [_line(flow, value, "Fact Value")]] for name, value in facts.items]
     names = (flow.ruler.width(row[0][0].text, TABLE_SIZE) * _font_allowance(flow) + 2 * _PADDING for row in rows)
     first = min(max([FACT_NAME_WIDTH, *names]), flow.room[0] * 0.45)
-    add_grid(flow, "Design Facts", [first, flow.room[0] - first], rows)
+    has_assumed = any(isinstance(value, Cell) and value.origin is FigureOrigin.ASSUMED for _, value in facts.items)
+    note = flow.text(assumed_note()) if has_assumed and flow.footnote_page != flow.page else ""
+    add_grid(flow, "Design Facts", [first, flow.room[0] - first], rows, texts=(flow.text(facts.caption), note))
+    if note:
+        flow.footnote_page = flow.page
 
 
 def add_key_figures(flow: BodyWriter, figures: KeyFigures) -> None:

@@ -46,6 +46,3 @@ HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.MATERIALS: purchase_chapter,
     Chapter.ASSUMPTIONS: lambda evidence: assumptions_section(evidence.chosen.assessment),
 }
-
-OPENS_PAGE = {Chapter.VARIANTS: 0.5, Chapter.MATERIALS: 0.6}
-"""The chapters that begin a new page once the one before is filled to this share. Their tables are best read whole."""
