@@ -1,8 +1,9 @@
 """Let the text refer to each figure, and number only what is referred to.
 
-The nearest paragraph before a figure in its section gets the figure's number at its end: "One cluster has 2 servers at
-each site (Figure 3)." If none comes before it, the first one after it does. A figure without either, the summary's
-picture and the tables keep their captions and have no numbers.
+The paragraph that leads up to a figure gets the figure's number at its end: "One cluster has 2 servers at each site
+(Figure 3)." If a table stands between them, that paragraph is about something else, so the section's first paragraph
+gets the number. A figure in a section without text, the summary's picture and the tables keep their captions and have
+no numbers.
 
 The architect may also cite a number, as in "see Table 4". Such a number can only be a count from the beginning of the
 document, so all tables with a caption are then numbered, and likewise all figures.
@@ -29,6 +30,7 @@ from designer.report.abbreviations import explains_abbreviation
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
+    Facts,
     Figure,
     Illustration,
     Landscape,
@@ -132,7 +134,10 @@ def _numbered(block: Block, number: int) -> Block:
 
 def _referring_place(blocks: Sequence[Block], figure_place: int) -> int | None:
     """Return the place of the paragraph that refers to the figure; None if the section has no such paragraph."""
-    places = (*reversed(range(figure_place)), *range(figure_place + 1, len(blocks)))
+    before = figure_place - 1
+    while before >= 0 and not _can_refer(blocks[before]) and not isinstance(blocks[before], Table | Facts | Section):
+        before -= 1
+    places = (max(before, 0), *range(len(blocks)))
     return next((place for place in places if _can_refer(blocks[place])), None)
 
 

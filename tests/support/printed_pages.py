@@ -68,8 +68,10 @@ def split_words(pages, texts):
         lines = [line.split() for line in page.text.replace("\ufffe", "-\n").splitlines() if line.strip()]
         for line, following in pairwise(lines):
             end, start = line[-1], following[0]
-            if (end + start in parts and not {end, start} <= parts) or (
-                f"{end}\u00a0{start}" in words and end not in words
-            ):
+            is_cut = end + start in parts and not {end, start} <= parts
+            has_lost_unit = f"{end}\u00a0{start}" in words and end not in words
+            are_page_numbers = (end + start).isdigit()  # two lines of the contents
+            is_address_at_slash = "://" in end and end.endswith("/")  # no line could hold it
+            if (is_cut or has_lost_unit) and not are_page_numbers and not is_address_at_slash:
                 found.append(f"{end}|{start}")
     return found

@@ -16,6 +16,8 @@ from designer.model.design import Design
 from designer.model.node import Node, host_name
 
 WIDTH, TEXT_SIZE = 142.0, 7.0
+_MOST_WIDENED = 1.07
+"""A sketch that is so much wider than its room still has text of 6.5 points when it is reduced to fit."""
 _BOX = 13.0
 _VARIANT_HEIGHT, _ABOVE_SITES = 78.0, 16.0
 _NAME_EMS, _MOST_NAMED = 3.0, 8
@@ -25,12 +27,16 @@ _NAME = Style(TEXT_SIZE, Face.MEDIUM)
 def variant_sketch(design: Design, lettering: Lettering, width: float = WIDTH) -> Scene:
     """Draw the design's miniature, and the witness above it. The nodes are named if all their names fit.
 
-    It is wider than a narrow ``width``, up to the usual one, where a word of a site's name would not fit.
+    The sites are named only if no word of their names would have to be broken.
     """
-    usual = Miniature(design, lettering, Rect(0, 0, WIDTH, _VARIANT_HEIGHT), TEXT_SIZE)
-    width = max(width, min(usual.width_for_whole_words(), WIDTH))
     box = Rect(0, 0, width, _VARIANT_HEIGHT)
-    miniature = _with_node_labels(Miniature(design, lettering, box, TEXT_SIZE).with_room_for_names())
+    named = Miniature(design, lettering, box, TEXT_SIZE)
+    has_room = named.width_for_whole_words() <= _MOST_WIDENED * width
+    if has_room:
+        box = replace(box, width=max(width, named.width_for_whole_words()))
+        width = box.width
+    plain = replace(named, box=box).with_room_for_names() if has_room else replace(named, has_names=False)
+    miniature = _with_node_labels(plain)
     marks = [*miniature.sites(), *miniature.servers(), *miniature.storage(miniature.copies), *miniature.replication()]
     if miniature.label_ems:
         marks += _node_names(miniature)

@@ -116,10 +116,12 @@ class Lettering(Struct, frozen=True):
         shown = self.shown(text, style.face)
         rows, size = _fitted_rows(self, shown, box.width, box.height, style=style)
         x = {"start": box.x, "middle": box.centre.x, "end": box.right}[anchor]
+        shrunk_from = shown if size < self.size(style) else ""
         exact, style = replace(self, least=0.0), replace(style, size=size)
         if not rows:
             return (exact.line(shown, Point(x, baseline(box.centre.y, size)), style, anchor=anchor, room=box.width),)
-        return exact.stack(rows, Point(x, box.centre.y), style, anchor=anchor)
+        lines = exact.stack(rows, Point(x, box.centre.y), style, anchor=anchor)
+        return tuple(replace(line, shrunk_from=shrunk_from) for line in lines) if shrunk_from else lines
 
     def block(
         self, text: Message | str, at: Point, style: Style, *, room: float, leading: float, lines: int | None = None

@@ -56,6 +56,8 @@ class Text(Struct, frozen=True):
     face: Face = Face.REGULAR
     role: Role = Role.TEXT
     cut: Cut | None = None
+    shrunk_from: str = ""
+    """The whole wording, if this is a line of a text that was made smaller to fit its room."""
 
 
 class Group(Struct, frozen=True):

@@ -3,14 +3,17 @@
 A cut ``Text`` remembers its whole wording and its room. It is set again in that room, smaller and in as many lines as
 fit. A name always stays there. Only a longer text, such as a note, is replaced by a number if it would become the
 smallest text of the picture, and a *key* below the picture has its wording. Nothing else moves.
+
+Paper has a least size of text, so there ``with_legible_names`` moves even a name to a key if it has become too small.
 """
 
 from collections.abc import Callable, Iterator, Sequence
 from copy import replace
+from itertools import groupby
 from math import hypot
 
-from designer.drawing.graphics.geometry import Point, Rect, Transform
-from designer.drawing.graphics.marks import CAP_HEIGHT, Cut, Group, Mark, Text, texts_of
+from designer.drawing.graphics.geometry import Point, Rect, Transform, around
+from designer.drawing.graphics.marks import CAP_HEIGHT, Cut, Group, Mark, Text, text_bounds, texts_of
 from designer.drawing.graphics.ruler import TextRuler, wrapped
 from designer.drawing.graphics.scene import LABEL_Z, Scene, SceneItem, boxed
 
@@ -55,6 +58,38 @@ def with_whole_names(scene: Scene, ruler: TextRuler, least_share: float = 1.0) -
 def with_shrunk_names(scene: Scene, ruler: TextRuler) -> Scene:
     """Return the scene with nothing cut and no key, for a cover, or a film whose frames must all have one size."""
     return _rewritten(scene, lambda text, cut, _scale: _fitted(text, cut, ruler))
+
+
+def with_legible_names(scene: Scene, ruler: TextRuler, least_size: float, key_size: float) -> Scene:
+    """Replace each text that was shrunk below ``least_size`` by a number, which a key of ``key_size`` explains."""
+    numbers: dict[str, str] = {}
+
+    def numbered(marks: Sequence[Mark], scale: float) -> Iterator[Mark]:
+        for whole, run in groupby(marks, key=lambda mark: mark.shrunk_from if isinstance(mark, Text) else ""):
+            parts = list(run)
+            lines = [part for part in parts if isinstance(part, Text)]
+            if whole and lines[0].size * scale < least_size:
+                number = numbers.setdefault(whole, f"*{len(numbers) + 1}")
+                yield _in_place_of(lines, number, key_size / scale, ruler)
+                continue
+            for part in parts:
+                if isinstance(part, Group):
+                    yield replace(part, marks=tuple(numbered(part.marks, scale * _scale_of(part.transform))))
+                else:
+                    yield part
+
+    items = tuple(replace(item, marks=tuple(numbered(item.marks, 1.0))) for item in scene.items)
+    if not numbers:
+        return scene
+    entries = [f"{number}\u00a0{whole}" for whole, number in numbers.items()]
+    return Scene((*items, key_item("small-names:key", entries, scene.bounds, key_size, ruler=ruler)))
+
+
+def _in_place_of(lines: Sequence[Text], number: str, size: float, ruler: TextRuler) -> Text:
+    """Write the number in the middle of the lines."""
+    middle, face = around(map(text_bounds, lines)).centre, lines[0].face
+    width = ruler.width(number, size, face)
+    return Text(Point(middle.x - width / 2, middle.y + CAP_HEIGHT * size / 2), number, width, size, face, lines[0].role)
 
 
 def smallest_text_size(scene: Scene) -> float:
@@ -124,5 +159,5 @@ def _fitted(text: Text, cut: Cut, ruler: TextRuler) -> list[Text]:
     for number, row in enumerate(rows):
         width = ruler.width(row, size, text.face)
         origin = Point(text.origin.x + cut.alignment * (text.width - width), first_baseline + number * size)
-        lines.append(Text(origin, row, width, size, text.face, text.role))
+        lines.append(Text(origin, row, width, size, text.face, text.role, shrunk_from=cut.whole))
     return lines

@@ -4,6 +4,7 @@ import re
 
 from designer.assets.translations import others_than
 from designer.base.texts import Message, as_message, msg, msg_in, msg_n, sentences
+from designer.drawing.diagram.legibility import fitting_scale
 from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.model.defaults.names import ENGLISH_NAMES, default_names_in
 from designer.model.design import Design
@@ -30,12 +31,15 @@ from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import STATUS, date_text
 from designer.report.versions.history import changed_recommendation
+from designer.report.whole_figures import legible_at
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _MOST_LINES = 2
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
 
 _COVER_PICTURE = (450.0, 250.0)
+_PRINTED_PICTURE = (475.0, 300.0)
+"""The room that the picture has on the cover, even below a long title."""
 """The least width and height of the picture on the cover, in points."""
 
 
@@ -53,6 +57,7 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
         else msg("Variant {label}", label=chosen.label)
     )
     picture = with_shrunk_names(cover_diagram(evidence.chosen, *_COVER_PICTURE), evidence.ruler)
+    picture = legible_at(picture, min(1.0, fitting_scale(picture.bounds, *_PRINTED_PICTURE)), evidence.ruler)
     return Cover(
         kind=kind_of(evidence, profile),
         title=title_of(evidence.project, evidence.chosen.design),

@@ -25,8 +25,6 @@ _MOST_SHARING = 4
 """So many pages before a gap may each take a share of it."""
 _COMPANY = 20.0
 """The points by which a page is cut, so that its last paragraph or its last rows move on."""
-_STRANDED_FAULT = 0.02
-"""A stranded figure is as bad as a gap that is too large by this share of a page."""
 
 
 class PageEnd(Struct, frozen=True):
@@ -42,10 +40,10 @@ class PageEnd(Struct, frozen=True):
     has_stranded_figure: bool = False
 
 
-def fault_of(pages: Sequence[PageEnd]) -> float:
-    """Return how far the pages are from looking finished; 0 if they do."""
-    gaps = fsum(_lacking_share(pages, index) for index in range(len(pages)))
-    return gaps + _STRANDED_FAULT * sum(page.has_stranded_figure for page in pages)
+def fault_of(pages: Sequence[PageEnd]) -> tuple[float, int, float]:
+    """Return what looks unfinished, the worst first: gaps, stranded figures, and a nearly empty last page."""
+    *gaps, leftover = (_lacking_share(pages, index) for index in range(len(pages)))
+    return fsum(gaps), sum(page.has_stranded_figure for page in pages), leftover
 
 
 def is_unfinished(pages: Sequence[PageEnd], index: int) -> bool:

@@ -13,7 +13,8 @@ from designer.drawing.graphics.ruler import TextRuler
 NBSP = "\u00a0"
 _ONE_LETTER = re.compile(r"(?<![^\s(„“‚\u00a0–])([AIKOSUVZaikosuvz]) +(?=\S)")
 _NUMBER_AND_WORD = re.compile(r"(?<=\d) (?=(?:%|°|s|ms|min|h|km|[GMT]i?B|[GM]bit/s|VMs?|vCPUs?)(?![^\W_]))")
-_REFERENCE = re.compile(r"(?<=[^\W\d]) (?=\d+\))")
+_NAME_AND_SIGN = re.compile(r"(?<=[^\W\d]) (?=[A-Z](?:$|[,.;)])|\d+\))")
+"""The space in a name such as "Array P" at the end of a phrase, and in a reference such as "(Figure 3)"."""
 _DASH = re.compile(r" (?=[–—] )")
 _QUOTED_OR_APOSTROPHE = re.compile(r"(?P<quoted>(?<!\w)'[^']*'(?!\w))|(?<=\w)'(?=(?:s|t|d|m|ll|re|ve)\b)|(?<=s)'(?!\w)")
 
@@ -32,7 +33,7 @@ def as_printed(text: str, language: Language) -> str:
 def with_no_break_spaces(text: str, language: Language) -> str:
     """Insert no-break spaces where the language forbids a line break."""
     text = _DASH.sub(NBSP, _NUMBER_AND_WORD.sub(NBSP, text))
-    text = _REFERENCE.sub(NBSP, text)
+    text = _NAME_AND_SIGN.sub(NBSP, text)
     return _ONE_LETTER.sub(rf"\1{NBSP}", text) if language == "cs" else text
 
 

@@ -1,7 +1,8 @@
 """The volume layout: how each LUN is formatted, mounted and owned.
 
-A design with a LUN for each VM would fill pages. A long table therefore has ``*`` for the name in a path, and "its VM's
-node" for an owner. If its rows then agree in all but the name, one row stands for every volume.
+The document has ``*`` for the name in a path, since whole paths would leave the other columns too little room. A design
+with a LUN for each VM would fill pages, so a long table also has "its VM's node" for an owner. If its rows then agree
+in all but the name, one row stands for every volume.
 """
 
 from copy import replace
@@ -21,42 +22,40 @@ from designer.runbook.steps import is_plain_host
 _GIB_PER_UNIT_KIB = 4096
 """NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""
 _LEAST_UNIT_KIB = 4
-_POINTS_A_CHARACTER = 5.5
-_WIDEST_PATH = 165.0
 
 
 def volume_layout(design: Design) -> Table:
     """Return the layout as the document prints it, shortened if it is long."""
     is_long = len(design.luns) > LONG_ROWS
-    note = layout_note(design, is_long=is_long)
-    table = layout_columns(design, is_long=is_long).build(msg("Volume layout"), note, name="volume-layout")
+    note = layout_note(design, is_printed=True)
+    table = layout_columns(design, is_printed=True).build(msg("Volume layout"), note, name="volume-layout")
     settings = {row[1:] for row in table.rows if isinstance(row, tuple)}
     if is_long and len(settings) == 1:
         return replace(table, rows=((Cell(msg("Every volume"), strong=True), *settings.pop()),))
     return table
 
 
-def layout_columns(design: Design, *, is_long: bool = False) -> TableBuilder[LunPair]:
+def layout_columns(design: Design, *, is_printed: bool = False) -> TableBuilder[LunPair]:
     """Begin a table of the volumes. File systems and allocation units are those with which the runbook formats them."""
+    is_long = is_printed and len(design.luns) > LONG_ROWS
     logs = logs_by_volume(design)
     unformatted = raw_logs(design)
     hosts = _hosts(design)
     disk = msg("a drive of the host") if is_plain_host(design) else msg("cluster disk")
-    path_width = 0.0 if is_long else _path_width(design)
 
     table = TableBuilder(design.luns)
     table.add(msg("Volume"), lambda lun: Cell(lun.name, strong=True), share=2)
     table.add(msg("Size"), lambda lun: msg("{value}\u00a0GiB", value=lun.r1.size_gib), Align.RIGHT)
     table.add(msg("File system"), lambda lun: "RAW" if lun.id in unformatted else _file_system(design, lun))
     table.add(msg("Allocation unit"), lambda lun: "–" if lun.id in unformatted else _unit(design, lun), Align.RIGHT)
-    table.add(msg("Path"), lambda lun: _csv_path(lun, is_long=is_long) if lun.csv else disk, least=path_width)
+    table.add(msg("Path"), lambda lun: _csv_path(lun, is_printed=is_printed) if lun.csv else disk)
     table.add(msg("Owner"), lambda lun: _owner(design, lun, hosts.get(lun.id), is_long=is_long), share=2)
     if logs:
         table.add(msg("Log volumes"), lambda lun: ", ".join(map(design.name_of, logs.get(lun.id, ()))) or "–")
     return table
 
 
-def layout_note(design: Design, *, is_long: bool = False) -> Message:
+def layout_note(design: Design, *, is_printed: bool = False) -> Message:
     has_folders = any(lun.csv for lun in design.luns)
     notes = [msg("The allocation unit is Windows' default; the storage vendor's guide may ask for another.")]
     if design.has_thin_volumes:
@@ -67,15 +66,9 @@ def layout_note(design: Design, *, is_long: bool = False) -> Message:
         )
     if raw_logs(design):
         notes.append(msg("The log volumes stay unformatted (RAW) for Storage Replica's Enhanced Log."))
-    if has_folders and is_long:
+    if has_folders and is_printed:
         notes.append(msg("* is the volume's name."))
     return sentences(*notes)
-
-
-def _path_width(design: Design) -> float:
-    """Estimate the points that keep a path on one line. It has no space, so it would break inside the name."""
-    longest = max((len(_csv_path(lun, is_long=False)) for lun in design.luns if lun.csv), default=0)
-    return min(longest * _POINTS_A_CHARACTER, _WIDEST_PATH)
 
 
 def _hosts(design: Design) -> dict[str, str]:
@@ -88,8 +81,8 @@ def _hosts(design: Design) -> dict[str, str]:
     return hosts | {lun_id: node.id for lun_id, node in planned_owners(design).items()}
 
 
-def _csv_path(lun: LunPair, *, is_long: bool) -> str:
-    folder = "*" if is_long else lun.name
+def _csv_path(lun: LunPair, *, is_printed: bool) -> str:
+    folder = "*" if is_printed else lun.name
     return f"C:\\ClusterStorage\\{folder}"
 
 
