@@ -192,7 +192,7 @@ def _block_statements(block, place):
         case KeyFigures():
             yield from (Statement(DOCUMENT, place, f"{plain(item.value)} {plain(item.label)}") for item in block.items)
         case Facts():
-            yield from _table_statements(Table("", (), block.items), place, header=("", ""))
+            yield from _table_statements(Table(block.caption, (), block.items), place, header=("", ""))
         case Table():
             yield from _table_statements(block, place)
         case Figure():

@@ -486,7 +486,7 @@ def test_the_address_plan_has_a_line_for_each_node_and_a_column_for_each_network
     nics = tuple(nic.evolve(address=f"10.0.{at}.11") for at, nic in enumerate(node.nics))
     planned = bare.evolve(nodes=(node.evolve(nics=nics), *bare.nodes[1:]))
 
-    _, nodes, _ = _address_plan(planned, Profile.LLD)
+    _, nodes = _address_plan(planned, Profile.LLD)
     assert [str(column.title) for column in nodes.columns] == ["Node", *(network.name for network in bare.networks)]
     assert [str(text) for text in nodes.rows[0][1:]] == [f"10.0.{at}.11" for at in range(len(nics))]
     assert [str(text) for text in nodes.rows[1][1:]] == [f"10.0.{at}.12 (proposed)" for at in range(len(nics))]

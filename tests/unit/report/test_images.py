@@ -21,6 +21,7 @@ from designer.report.markdown import blocks_of
 from designer.report.office.word.writer import word
 from designer.report.placeholders import placeholders_in
 from designer.report.profile import Profile
+from designer.report.references import with_references
 from tests.support.bare_documents import bare_document
 from tests.support.documents import pdf
 from tests.support.written_files import image_file
@@ -111,8 +112,8 @@ def test_an_image_is_printed_wherever_it_stands(markdown):
 @pytest.mark.every_case
 @pytest.mark.parametrize(("kind", "mode", "size"), [("PNG", "I;16", (2000, 500)), ("JPEG", "CMYK", (500, 2000))])
 def test_pdf_and_word_print_a_numbered_figure_within_the_page(kind, mode, size):
-    blocks = blocks_of('![Rack](x "Two racks")', [StoredImage.of("x", image_file(kind, size, mode, colour=0))])
-    document = bare_document(Section("Chapter", blocks))
+    blocks = blocks_of('Text.\n\n![Rack](x "Two racks")', [StoredImage.of("x", image_file(kind, size, mode, colour=0))])
+    document = bare_document(*with_references((Section("Chapter", blocks),), ENGLISH))
 
     page = pypdfium2.PdfDocument(pdf(document, ENGLISH, BundledRuler()))[1]
     file = docx.Document(io.BytesIO(word(document, ENGLISH, BundledRuler())))

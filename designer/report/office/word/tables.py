@@ -72,10 +72,12 @@ def add_table(flow: BodyWriter, table: Table, draw: Callable[[Scene, float, Text
     if table.pictures:
         scale, first = picture_scale(table, widths), len(widths) - len(table.pictures)
         pictures = (
-            CellLine("Frame Picture", draw(scene, scale, column.title), height=scene.bounds.height * scale)
+            [CellLine("Frame Picture", draw(scene, scale, column.title), height=scene.bounds.height * scale)]
             for scene, column in zip(table.pictures, table.columns[first:], strict=True)
         )
-        head = [*head[:first], *([picture, *lines] for picture, lines in zip(pictures, head[first:], strict=True))]
+        # In the head, Word would repeat the pictures on every page. The gap keeps it from joining the two tables.
+        add_grid(flow, "Design Facts", widths, [[*[[CellLine("Table Text", "")]] * first, *pictures]], is_figure=True)
+        flow.add("Table Gap", "", properties=KEEP_WITH_NEXT + '<w:spacing w:after="0"/>')
     note = " ".join(filter(None, map(flow.text, notes)))
     texts, height = (flow.text(table.caption), note), MOST_EMPTY * flow.room[1] if table.whole else SHORT_TABLE
     add_grid(
@@ -146,7 +148,7 @@ def add_grid(  # noqa: PLR0913 - the table and its options
 ) -> None:
     """Add a table in a table style. ``texts`` are its title for screen readers and the note below it.
 
-    A table that ``is_figure`` stays on one page with the caption that follows it. ``kept`` says which rows stay with
+    A table that ``is_figure`` stays on one page with what follows it. ``kept`` says which rows stay with
     the next; without it, all rows count as items.
     """
     title, note = texts

@@ -46,6 +46,7 @@ from designer.report.profile import Profile
 from tests.support.bare_documents import bare_document
 from tests.support.documents import pdf
 from tests.support.plain_texts import pdf_pages
+from tests.support.printed_pages import printed_pages
 from tests.support.shipped import sample_project
 from tests.support.written_files import pdf_text
 
@@ -283,13 +284,14 @@ def test_no_fact_stands_on_a_page_alone() -> None:
         assert all(len(re.findall(r"name \d+\.", text)) in {0, 3} for text in texts)
 
 
-def test_the_contents_list_no_tables_and_only_captioned_ones_are_numbered() -> None:
-    tables = [Table(caption, (Column("x"),), (("y",),)) for caption in ("First", "", "Second")]
+def test_the_contents_list_no_tables_and_a_caption_has_a_number_only_if_its_table_does() -> None:
+    tables = [Table(caption, (Column("x"),), (("y",),), number=n) for caption, n in (("First", 0), ("Second", 2))]
 
     pages = page_texts(drawn(Section("Contents", (TableOfContents(), PageBreak()), plain=True), Section("One", tables)))
 
     assert "First" not in pages[1]
-    assert re.findall(r"Table \d \w+", pages[2]) == ["Table 1 First", "Table 2 Second"]
+    assert "First" in pages[2]
+    assert re.findall(r"Table \d \w+", pages[2]) == ["Table 2 Second"]
 
 
 def test_the_mark_of_assumed_figures_is_explained_once_on_each_page_that_has_one() -> None:
@@ -300,9 +302,9 @@ def test_the_mark_of_assumed_figures_is_explained_once_on_each_page_that_has_one
     assert [page.count("† Assumption") for page in pages[1:]] == [1, 0, 1]
 
 
-def _figure(height: float, text_size: float) -> Figure:
+def _figure(height: float, text_size: float, number: int = 1) -> Figure:
     label = Text(Point(10, 30), "drawn", 30, text_size)
-    return Figure(Scene((placed("box", (label,), Rect(0, 0, 300, height), 0),)), "Tall", "Tall")
+    return Figure(Scene((placed("box", (label,), Rect(0, 0, 300, height), 0),)), "Tall", "Tall", number=number)
 
 
 @pytest.mark.parametrize(("text_size", "page"), [(12, 1), (7, 2)])
@@ -328,20 +330,9 @@ def test_what_fits_neither_before_nor_below_a_waiting_figure_takes_the_page_afte
     assert "A frame" in pages[3]
 
 
-@pytest.mark.parametrize("height", [190, 215, 240])
-def test_a_figure_that_follows_a_waiting_table_keeps_its_caption(height: float) -> None:
-    """Below the table there is room for the whole figure, for its picture alone, or for neither."""
-    table = Table("Long", (Column("A"),), (("row",),) * 24, whole=True)
-    lines = [Paragraph("text")] * 12
-
-    pages = page_texts(drawn(*[Paragraph("before")] * 18, table, *lines, _figure(height, 7), *lines))
-
-    assert "drawn" in next(text for text in pages if "Figure 1" in text)
-
-
 @pytest.mark.parametrize(("rows", "line_count", "height"), [(1, 12, 560), (6, 14, 560), (6, 14, 600)])
 def test_a_table_that_follows_a_waiting_figure_keeps_its_caption(rows: int, line_count: int, height: float) -> None:
-    table = Table("Caption", (Column("A"),), (("row\nb\nc\nd\ne\nf\ng\nh",),) * rows)
+    table = Table("Caption", (Column("A"),), (("row\nb\nc\nd\ne\nf\ng\nh",),) * rows, number=1)
     lines = [Paragraph("text")] * line_count
 
     pages = page_texts(drawn(*[Paragraph("before")] * 18, _figure(height, 7), *lines, table, *lines))
@@ -360,7 +351,7 @@ def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_
 
 @pytest.mark.parametrize("lines", range(22, 29))
 def test_a_chapter_that_opens_with_a_sentence_and_a_table_begins_on_the_table_s_page(lines: int) -> None:
-    table = Table("Phases", (Column("A"),), (("row\nb\nc\nd\ne",),) * 8)
+    table = Table("Phases", (Column("A"),), (("row\nb\nc\nd\ne",),) * 8, number=1)
     chapter = Section("Implementation", (Paragraph("A sentence."), table))
 
     pages = page_texts(drawn(*[Paragraph("before")] * lines, chapter))
@@ -385,21 +376,36 @@ def test_the_next_chapter_does_not_overtake_a_figure() -> None:
     assert text.index("Figure 1") < text.index("Networks")
 
 
-@pytest.mark.parametrize("rows", [24, 32])
-def test_a_whole_table_lets_text_and_figures_go_first_rather_than_being_split(rows: int) -> None:
-    table = Table("Long", (Column("A"),), (("row",),) * rows, whole=True)
-    blocks = (*[Paragraph("before")] * 18, table, Paragraph("between"), _figure(60, 7), Paragraph("end"))
+def test_a_whole_table_is_split_rather_than_leave_a_large_gap_and_its_pictures_are_not_repeated() -> None:
+    table = Table("Long", (Column("Head"),), (("row",),) * 24, whole=True, pictures=(_figure(60, 7).scene,))
 
-    _, first, second = page_texts(drawn(*blocks))
+    _, first, second = page_texts(drawn(*[Paragraph("before")] * 18, table))
 
-    assert "between" in first
-    assert "Figure 1" in first
-    assert second.count("row") == rows
+    assert "drawn Head row" in first
+    assert "Head row" in second
+    assert "drawn" not in second
+
+
+def test_the_page_before_a_gap_takes_a_share_of_it() -> None:
+    """Left alone, the third page would be half empty before the figure's chapter."""
+    chapter = Section("Networks", (_figure(500, 7), Paragraph("end")))
+
+    pages = printed_pages(drawn(*[Paragraph("before")] * 52, chapter).stream.getvalue())
+
+    assert [page.empty_share < 1 / 3 for page in pages[1:-1]] == [True, True]
+
+
+def test_a_figure_that_ends_its_chapter_on_a_new_page_takes_some_text_along() -> None:
+    first = Section("Options", (*[Paragraph("before")] * 27, _figure(150, 6.5)))
+
+    pages = page_texts(drawn(first, Section("Design", (Paragraph("after"),) * 12)))
+
+    assert "before drawn Figure 1" in pages[2]
 
 
 @pytest.mark.parametrize("lines", [27, 28, 29])
 def test_a_caption_stays_with_the_tall_first_rows_of_its_table(lines: int) -> None:
-    table = Table("Tall", (Column("A"),), (("row\nb\nc\nd\ne",),) * 5)
+    table = Table("Tall", (Column("A"),), (("row\nb\nc\nd\ne",),) * 5, number=1)
 
     pages = page_texts(drawn(*[Paragraph("before")] * lines, table))
 
@@ -407,7 +413,7 @@ def test_a_caption_stays_with_the_tall_first_rows_of_its_table(lines: int) -> No
 
 
 def test_figures_that_wait_for_the_next_page_keep_their_order() -> None:
-    blocks = (*[Paragraph("before")] * 15, _figure(450, 7), Paragraph("between"), _figure(60, 7), Paragraph("end"))
+    blocks = (*[Paragraph("before")] * 15, _figure(450, 7), Paragraph("between"), _figure(60, 7, 2), Paragraph("end"))
 
     assert re.findall(r"Figure \d", " ".join(page_texts(drawn(*blocks)))) == ["Figure 1", "Figure 2"]
 

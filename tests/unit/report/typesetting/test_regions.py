@@ -70,8 +70,8 @@ def table_of(row_count: int) -> Table:
         (Callout("Title", "Text"), "Title Text"),
         (Facts((("Name", "Value"),)), "Name Value"),
         (KeyFigures((KeyFigure("42", "Label"),)), "42 Label"),
-        (Figure(box_scene(), "Caption", ""), "Figure 1 Caption"),
-        (Storyboard("Caption", "", FRAMES), "Figure 1 Caption Frame0 Frame1 Frame2"),
+        (Figure(box_scene(), "Caption", ""), "Caption"),
+        (Storyboard("Caption", "", FRAMES), "Caption Frame0 Frame1 Frame2"),
         (Section("Title", (Paragraph("Unnamed"),)), "1 Title"),
     ],
 )
@@ -107,7 +107,7 @@ def test_a_long_table_has_its_caption_and_its_note_is_apart(*, is_landscape: boo
     pages = pages_of(BEFORE, Landscape((table,)) if is_landscape else table, AFTER)
 
     assert len(page_numbers(pages, "table")) > 1
-    assert [word for word in words_in(pages, "table") if word != "Head"] == ["Table", "1", "Caption", *MANY[:120]]
+    assert [word for word in words_in(pages, "table") if word != "Head"] == ["Caption", *MANY[:120]]
     assert words_in(pages, "table/note") == ["Remark"]
 
 
@@ -119,7 +119,7 @@ def test_a_figure_that_floats_has_its_region_on_the_next_page():
     pages = pages_of(*lines[:15], *figures, AFTER, *lines)
 
     assert [region.name for region in pages.regions] == ["figure-1", "after", "figure-2"]
-    assert words_in(pages, "figure-2") == ["Figure", "2", "Caption"]
+    assert words_in(pages, "figure-2") == ["Caption"]
 
 
 def test_a_summary_that_is_set_closer_keeps_its_regions():

@@ -137,10 +137,12 @@ def test_the_contents_are_a_field_with_entries_that_link_to_the_headings(file):
 
 @pytest.mark.every_case
 def test_captions_count_in_the_language_of_the_document():
-    file = read(language=translator("cs"))
+    blocks = (replace(TABLE, number=1), c.Figure(box_scene(), "Sites", "", number=1), c.Figure(box_scene(), "No", ""))
+
+    file = read(document_of(*blocks), language=translator("cs"))
 
     fields = [text.split()[1] for text in file.element.body.xpath(".//w:instrText/text()") if "SEQ" in text]
-    assert fields == ["Tabulka", "Obrázek", "Obrázek", "Obrázek"]
+    assert fields == ["Tabulka", "Obrázek"]
     assert set(file.styles.element.xpath(".//w:lang/@w:val")) == {"cs-CZ"}
 
 
@@ -297,12 +299,12 @@ def test_a_reproducible_file_has_only_the_document_s_date():
     assert (shares, shares[-1]) == (sorted(shares), 1.0)
 
 
-def test_a_table_without_a_caption_has_no_number_and_a_marked_row_is_tinted():
+def test_a_table_without_a_caption_has_no_line_for_it_and_a_marked_row_is_tinted():
     table = c.Table("", (c.Column("Item"), c.Column("Price")), (("Server", "1"), c.highlighted("Total", "1")))
 
     file = read(document_of(c.Section("Bill", (table, TABLE))))
 
-    assert [text for text, style in styles_by_text(file).items() if style == "Table Caption"] == ["Table 1\u2002Nodes"]
+    assert [text for text, style in styles_by_text(file).items() if style == "Table Caption"] == ["Nodes"]
     (bill,) = (found for found in file.tables if found.cell(0, 0).text == "Item")
     assert len(bill._element.xpath("./w:tr[3]/w:tc/w:tcPr/w:shd")) == len(bill._element.xpath(".//w:shd")) == 2
 
@@ -328,16 +330,13 @@ def test_all_that_opens_a_chapter_stays_with_its_diagram():
     assert kept == ["one", "two", "Mind\nthis"]
 
 
-@pytest.mark.every_case
-@pytest.mark.parametrize(("lines_before", "order"), [(0, ["Compared", "Costs"]), (12, ["Costs", "Compared"])])
-def test_a_tall_table_stays_whole_and_a_figure_fills_the_gap_before_it(lines_before, order):
-    table = c.Table("Compared", (c.Column("A"),), (("row",),) * 34, whole=True)
-    chapter = c.Section("Options", (c.Paragraph("opening"), table, c.Figure(box_scene(), "Costs", "")))
+def test_the_pictures_of_a_table_are_not_in_the_head_that_word_repeats():
+    table = c.Table("Compared", (c.Column(""), c.Column("A")), (("row", "a"),) * 2, pictures=(box_scene(),))
 
-    file = read(document_of(*[c.Paragraph("before")] * lines_before, chapter))
+    body = read(document_of(table)).element.body
 
-    assert [name for paragraph in file.paragraphs for name in order if paragraph.text.endswith(name)] == order
-    assert all(row.cells[0].paragraphs[0].paragraph_format.keep_with_next for row in file.tables[-1].rows[:-1])
+    assert body.xpath(".//w:tr[not(w:trPr/w:tblHeader)]//w:drawing")
+    assert not body.xpath(".//w:tr[w:trPr/w:tblHeader]//w:drawing")
 
 
 def test_a_cell_has_its_note_in_a_second_paragraph_and_can_span_the_last_columns():

@@ -135,7 +135,7 @@ def test_the_ntfs_allocation_unit_grows_with_the_volume(gib, unit):
     assert rows("Volume layout", volume_layout(design.evolve(luns=(lun, *design.luns[1:]))))[0][2:5] == [
         "NTFS",
         unit,
-        f"C:\\ClusterStorage\\{lun.name}",
+        "C:\\ClusterStorage\\*",
     ]
 
 

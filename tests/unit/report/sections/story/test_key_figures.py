@@ -129,7 +129,7 @@ def test_each_card_is_a_place_of_its_own_in_the_preview():
     assert price.y == downtime.y == loss.y
 
 
-def test_a_long_summary_loses_its_picture_before_the_figures_are_numbered_and_then_takes_a_second_page():
+def test_a_long_summary_loses_its_picture_and_then_takes_a_second_page():
     long, longer = (pages_of(reworded(PRICED, {"need": "word " * count})) for count in (300, 900))
 
     assert "Decision requested" in long[2]
