@@ -13,7 +13,8 @@ IMAGE_SHARE = 0.7
 MOST_REDUCED = 0.7
 MOST_EMPTY = 0.32
 """The share of a page that may stay empty: a third, less the space that lies below a last line anyway."""
-STORY_TEXT_WIDTH = 176.0
+FRAME_SHARE = 0.36
+"""The share of a page's height that the picture of a storyboard's frame may take."""
 
 
 class Sheet(Struct, frozen=True):

@@ -83,14 +83,14 @@ class _Referrer:
                 result[place] = replace(block, blocks=inner)
             elif isinstance(block, Table) and block.caption and self._are_tables_cited:
                 result[place] = replace(block, number=next(self._table_numbers))
-            elif isinstance(block, Landscape) and not _is_figure(block.blocks[0]):
+            elif isinstance(block, Landscape):
                 result[place] = Landscape(self.referring(block.blocks, is_summary=is_summary))
-            elif isinstance(block, Landscape) or _is_figure(block):
+            elif _is_figure(block):
                 paragraph_place = None if is_summary else _referring_place(blocks, place)
                 if paragraph_place is None and not self._cited_figures:
                     continue
                 number = next(self._figure_numbers)
-                result[place] = _numbered(block, number)
+                result[place] = structs.replace(block, number=number)
                 if paragraph_place is not None and number not in self._cited_figures:
                     labels.setdefault(paragraph_place, []).append(figure_label(number))
 
@@ -125,26 +125,25 @@ def _is_figure(block: Block) -> bool:
     return isinstance(block, Figure | Storyboard | Illustration) and bool(block.caption)
 
 
-def _numbered(block: Block, number: int) -> Block:
-    """Number a figure, or the one that opens a turned page."""
-    if isinstance(block, Landscape):
-        return Landscape((_numbered(block.blocks[0], number), *block.blocks[1:]))
-    return structs.replace(block, number=number)
-
-
 def _referring_place(blocks: Sequence[Block], figure_place: int) -> int | None:
     """Return the place of the paragraph that refers to the figure; None if the section has no such paragraph."""
     before = figure_place - 1
     while before >= 0 and not _can_refer(blocks[before]) and not isinstance(blocks[before], Table | Facts | Section):
         before -= 1
     places = (max(before, 0), *range(len(blocks)))
-    return next((place for place in places if _can_refer(blocks[place])), None)
+    referring = [place for place in places if _can_refer(blocks[place])]
+    if not referring and figure_place + 1 < len(blocks) and _is_running_text(blocks[figure_place + 1]):
+        return figure_place + 1  # such as the result below a picture
+    return next(iter(referring), None)
 
 
 def _can_refer(block: Block) -> bool:
-    """Whether it is running text. A paragraph with a label, like one that explains a term, has a topic of its own."""
+    """A paragraph with a label, like one that explains a term, has a topic of its own."""
+    has_own_topic = isinstance(block, Paragraph) and (bool(block.label) or explains_abbreviation(block))
+    return _is_running_text(block) and not has_own_topic
+
+
+def _is_running_text(block: Block) -> bool:
     if isinstance(block, Prose):
         return block.look is Look.BODY and not block.quoted and bool(plain_text(block.spans))
-    if not isinstance(block, Paragraph) or explains_abbreviation(block):
-        return False
-    return block.look is Look.BODY and bool(block.text) and not block.label
+    return isinstance(block, Paragraph) and block.look is Look.BODY and bool(block.text)

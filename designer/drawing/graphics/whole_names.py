@@ -93,7 +93,9 @@ def _in_place_of(lines: Sequence[Text], number: str, size: float, ruler: TextRul
 
 
 def smallest_text_size(scene: Scene) -> float:
-    return min(text.size * _scale_of(transform) for text, transform in texts_of(scene.marks))
+    """Return the size of the smallest text that was not shrunk to fit."""
+    sizes = ((bool(text.shrunk_from), text.size * _scale_of(transform)) for text, transform in texts_of(scene.marks))
+    return min(sizes)[1]
 
 
 def key_item(key: str, entries: Sequence[str], picture: Rect, size: float, *, ruler: TextRuler) -> SceneItem:

@@ -11,9 +11,7 @@ from designer.analysis.rules.products import figures_warning
 from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences, with_full_stop, with_label
 from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
-from designer.drawing.diagram.compose import PictureOptions, compose
-from designer.drawing.diagram.legibility import PAPER_TEXT, least_text_in
-from designer.drawing.graphics.geometry import Rect
+from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.lettering import Lettering
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import RunOutcome, Step, Timeline
@@ -30,7 +28,6 @@ from designer.report.content import (
     Column,
     Figure,
     FigureOrigin,
-    Landscape,
     Paragraph,
     Row,
     Section,
@@ -40,7 +37,6 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import AnalysedDesign, Evidence
-from designer.report.paper import LANDSCAPE, STORY_TEXT_WIDTH
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.terms import PHASE
 from designer.resilience.failover.options import has_enabler
@@ -59,8 +55,6 @@ MOVEMENT_PHASES = (
 )
 _PAUSED = frozenset({Phase.STOP_AND_COPY, Phase.OFFLINE, Phase.ROLE_CHANGE, Phase.ONLINE, Phase.RESUME})
 _NO_LEGEND = PictureOptions(legend=False)
-_FRAME_ROOM = (LANDSCAPE.room_width - STORY_TEXT_WIDTH, 0.43 * LANDSCAPE.room_height)
-"""Two frames of the storyboard share a turned page."""
 _SHOWN_AT = 0.55
 """The fraction of a phase at which its frame is captured: past the middle, when its effect is visible."""
 
@@ -117,7 +111,7 @@ def migration_section(evidence: Evidence) -> Section:
             return Section(title, (blocks[-1],))
     if spans:
         blocks += _chart(evidence, timeline, spans)
-        blocks += (timing_table(variant.design, timeline, spans), Landscape((_storyboard(evidence, timeline, spans),)))
+        blocks += (timing_table(variant.design, timeline, spans), _storyboard(evidence, timeline, spans))
     return Section(title, tuple(blocks))
 
 
@@ -241,13 +235,7 @@ def _driver(design: Design, timeline: Timeline, phase: Phase) -> Message:
 
 def _storyboard(evidence: Evidence, timeline: Timeline, spans: Sequence[PhaseSpan]) -> Storyboard:
     shown = without_third_site(evidence.chosen.design)
-
-    def bounds_with(least_text: float) -> Rect:
-        options = replace(_NO_LEGEND, least_text=least_text)
-        return compose(shown, evidence.ruler, evidence.translator, options=options).bounds
-
-    legible = replace(_NO_LEGEND, least_text=least_text_in(bounds_with, *_FRAME_ROOM, PAPER_TEXT))
-    film = Film(shown, timeline, evidence.ruler, evidence.translator, options=legible)
+    film = Film(shown, timeline, evidence.ruler, evidence.translator, options=_NO_LEGEND)
     frames = tuple(_frame(film, number, span) for number, span in enumerate(spans, start=1))
     caption = msg("Live migration to the other site, phase by phase")
     if shown is not evidence.chosen.design:

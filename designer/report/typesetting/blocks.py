@@ -44,7 +44,7 @@ from designer.report.content import (
     Text,
     sections_with_levels,
 )
-from designer.report.paper import STORY_TEXT_WIDTH, Sheet
+from designer.report.paper import FRAME_SHARE, Sheet
 from designer.report.references import figure_label, table_label
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.cards import CardsFlowable
@@ -84,7 +84,6 @@ from designer.report.typesetting.text import Typesetter
 from designer.report.wording.applying import is_paragraph
 from designer.report.wording.names import chapter_of_text
 
-_STORY_CAPTION, _FRAME_PADDING = 32.0, 15.0
 _LAST_POINTS_TOGETHER = 2
 _AFTER_LIST = 7.0
 _DEEPEST_HEADING = 3
@@ -98,6 +97,7 @@ class BlockSetter:
         self._setter = setter
         self._captions = 0
         self._sections = 0
+        self._has_summary_run_on = False
         self._brand = Brand(document.template)
         self._prose = ProseSetter(setter, self._brand.link)
         self._sheet = sheet or self._brand.portrait
@@ -159,7 +159,9 @@ class BlockSetter:
             case Storyboard():
                 return self._storyboard(block)
             case PageBreak():
-                return [PdfPageBreak()]
+                # After a summary that needs a second page, the next chapter fills that page.
+                is_needless, self._has_summary_run_on = self._has_summary_run_on, False
+                return [] if is_needless else [PdfPageBreak()]
             case Landscape():
                 return self._landscape(block, level)
             case TableOfContents():
@@ -179,6 +181,7 @@ class BlockSetter:
         height_of = partial(summary_height, self._document, self._setter, self._sheet)
         fitted = fitted_to_page(summary, height_of, self._sheet.room_height)
         has_room = height_of(fitted, looks=LOOKS) <= self._sheet.room_height
+        self._has_summary_run_on = not has_room and height_of(fitted) > self._sheet.room_height
         return self.summary(fitted, LOOKS if has_room else CLOSE_LOOKS)
 
     def summary(self, summary: Section, looks: Mapping[Look, ParagraphStyle]) -> list[Flowable]:
@@ -258,10 +261,11 @@ class BlockSetter:
         sheet = self._sheet
         widest = max(frame.scene.bounds.width for frame in storyboard.frames)
         highest = max(frame.scene.bounds.height for frame in storyboard.frames)
-        room = (sheet.room_height - _STORY_CAPTION) / 2 - _FRAME_PADDING
-        scale = min((sheet.room_width - STORY_TEXT_WIDTH) / widest, room / highest, 1.0)
-        frames = [story_frame(frame, self._setter, scale=scale, width=sheet.room_width) for frame in storyboard.frames]
-        return [keep_with_next(self._figure_caption(storyboard), frames[0]), *frames[1:]]
+        scale = min(sheet.room_width / widest, FRAME_SHARE * sheet.room_height / highest, 1.0)
+        parts: list[Flowable] = []
+        for frame in storyboard.frames:
+            parts += story_frame(frame, self._setter, scale=scale, width=sheet.room_width)
+        return [keep_with_next(self._figure_caption(storyboard), parts[0]), *parts[1:]]
 
     def _figure_caption(self, figure: Figure | Illustration | Storyboard) -> Flowable:
         label = figure_label(figure.number) if figure.number else ""

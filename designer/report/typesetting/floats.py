@@ -125,7 +125,7 @@ def _release_opening_figure(queue: list[Flowable], area: TextFrame) -> None:
     if not isinstance(group, Kept) or area.room_left < MOST_EMPTY * area.sheet.room_height:
         return
     opening, figure = group.parts[:-_FIGURE_PARTS], Floating(group.parts[-_FIGURE_PARTS:])
-    if not opening or not isinstance(figure.parts[1], Picture):
+    if not opening or not isinstance(figure.parts[1], Picture) or not is_figure_caption(figure.parts[-1]):
         return
     is_too_tall = stacked_height(group.parts, area.sheet) > area.room_left
     if is_too_tall and stacked_height(opening, area.sheet) < area.room_left and _may_overtake(queue[1:]):

@@ -36,7 +36,7 @@ from designer.report.typesetting.text import Typesetter
 
 _BARS = {Tone.BAD: Role.FAILED, Tone.CAUTION: Role.REPLICATION, Tone.GOOD: Role.ONLINE}
 _TALLEST_WHOLE_CALLOUT = 250.0
-_FRAME_GAP, _COLUMN_GAP = 18.0, 22.0
+_BELOW_FRAME, _COLUMN_GAP = 6.0, 22.0
 _DOT_STEP, _DOT_SIZE = 4.0, 0.7
 _ROUND_CAP = 1
 _PASSAGE = "passage_name"
@@ -304,31 +304,14 @@ def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
     return made
 
 
-def story_frame(frame: StoryFrame, setter: Typesetter, *, scale: float, width: float) -> Flowable:
-    """Place the diagram on the left and its description on the right."""
-    box = frame.scene.bounds
-    picture = Picture(frame.scene, scale, box.width * scale)
-    words = _frame_words(frame, setter)
-    left = box.width * scale
-    made = PdfTable([[picture, "", words]], colWidths=[left, _FRAME_GAP, width - left - _FRAME_GAP], hAlign="LEFT")
-    return styled(
-        made,
-        ("VALIGN", (0, 0), (-1, -1), "TOP"),
-        ("LEFTPADDING", (0, 0), (-1, -1), 0),
-        ("RIGHTPADDING", (0, 0), (-1, -1), 0),
-        ("TOPPADDING", (0, 0), (-1, -1), 6),
-        ("BOTTOMPADDING", (0, 0), (-1, -1), 8),
-        ("LINEABOVE", (0, 0), (-1, 0), 0.5, colour(Role.LINE)),
-    )
-
-
-def _frame_words(frame: StoryFrame, setter: Typesetter) -> list[Flowable]:
-    return [
-        setter.paragraph(frame.title, FRAME_TITLE, label=str(frame.number or "")),
-        *([setter.paragraph(frame.time, FRAME_TIME)] if frame.time else []),
-        *(setter.paragraph(text, FRAME_TEXT) for text in frame.texts),
-        *([setter.paragraph(frame.why, FRAME_WHY)] if frame.why else []),
-    ]
+def story_frame(frame: StoryFrame, setter: Typesetter, *, scale: float, width: float) -> list[Flowable]:
+    """Keep the title, the diagram and the first text together. The other texts may go on to the next page."""
+    title = setter.paragraph(frame.title, FRAME_TITLE, label=str(frame.number or ""))
+    time = [setter.paragraph(frame.time, FRAME_TIME)] if frame.time else []
+    texts = [setter.paragraph(text, FRAME_TEXT) for text in frame.texts]
+    why = [setter.paragraph(frame.why, FRAME_WHY)] if frame.why else []
+    picture = Picture(frame.scene, scale, width)
+    return [Kept([title, *time, picture, gap(_BELOW_FRAME), *texts[:1]]), *texts[1:], *why]
 
 
 def gap(height: float) -> Flowable:

@@ -7,7 +7,7 @@ import docx
 from designer.base.texts import ENGLISH, msg
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.report.chapter import Chapter
-from designer.report.content import Column, Figure, Landscape, Paragraph, Prose, Section, Span, Table, texts_in, walk
+from designer.report.content import Column, Figure, Paragraph, Prose, Section, Span, Table, texts_in, walk
 from designer.report.office.word.writer import word
 from designer.report.references import with_references
 from tests.support.content_trees import box_scene, document_of
@@ -30,7 +30,7 @@ def test_the_paragraph_before_a_figure_refers_to_it_and_a_table_has_no_number():
 
 
 def test_the_first_paragraph_refers_to_figures_that_follow_a_table():
-    section = Section("One", (Paragraph("First."), Paragraph("Of the table."), TABLE, FIGURE, Landscape((FIGURE,))))
+    section = Section("One", (Paragraph("First."), Paragraph("Of the table."), TABLE, FIGURE, FIGURE))
 
     assert referred(section) == (["First (Figure 1, Figure 2)."], [0, 1, 2])
 

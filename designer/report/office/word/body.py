@@ -59,7 +59,7 @@ from designer.report.office.word.tables import (
     add_table,
 )
 from designer.report.office.word.vector_pictures import add_svg
-from designer.report.paper import IMAGE_SHARE, LANDSCAPE, MOST_REDUCED, STORY_TEXT_WIDTH
+from designer.report.paper import FRAME_SHARE, IMAGE_SHARE, LANDSCAPE, MOST_REDUCED
 from designer.report.picture import images
 from designer.report.typesetting.blocks import summary_height
 from designer.report.typesetting.one_page import fitted_to_page
@@ -80,7 +80,7 @@ _SUMMARY_STYLES = {
 _SUMMARY_SHARE, _SUMMARY_SHARE_IN_OWN_FONT = 0.97, 0.9
 """The share of a page that the summary may fill as the PDF sets it, since Word's lines and fonts can be larger."""
 _ROOM_AROUND_FIGURE = 100.0
-_ROOM_AROUND_FRAME = 44.0
+_FRAME_PADDING = 8.0
 _COVER_LOGO = (150.0, 44.0)
 _COVER_TEXTS, _COVER_FACT = 380.0, 18.0
 _SMALLEST_PICTURE = 40.0
@@ -268,10 +268,14 @@ class Body:
         width, height = flow.room
         scenes = [frame.scene for frame in story.frames]
         self._caption(self._figures, "Table Caption", story.caption, story.number)
-        scale = _fitting(scenes, width - STORY_TEXT_WIDTH - 12, height / 2 - _ROOM_AROUND_FRAME)
-        frames = (self._frame(story, frame, scale) for frame in story.frames)
-        left = max((scene.bounds.width for scene in scenes), default=0) * scale + 12
-        add_grid(flow, "Design Storyboard", [left, width - left], [[lines[:1], lines[1:]] for lines in frames])
+        scale = _fitting(scenes, width - _FRAME_PADDING, FRAME_SHARE * height)
+        add_grid(
+            flow,
+            "Design Storyboard",
+            [width],
+            [[self._frame(story, frame, scale)] for frame in story.frames],
+            kept=[False] * len(scenes),
+        )
 
     def _frame(self, story: Storyboard, frame: StoryFrame, scale: float) -> list[CellLine]:
         """Return the frame's picture, followed by its texts."""
