@@ -53,7 +53,7 @@ class CloseUp:
     The script's ``beats`` and the screen times at which its steps begin give a write its steady pace.
     """
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - the run, its script and how it is lettered
         self,
         design: Design,
         timeline: Timeline,
@@ -62,13 +62,14 @@ class CloseUp:
         *,
         beats: Sequence[Beat],
         starts_s: Sequence[float],
+        least_text: float = 0.0,
     ) -> None:
         migration = single_migration(timeline)
         group = design.group_of(migration.vm) if migration else None
         if migration is None or group is None:
             raise ValueError(_NO_CLOSEUP)
         self._design, self._timeline, self._migration = design, timeline, migration
-        self._lettering = lettering = Lettering(ruler, translator)
+        self._lettering = lettering = Lettering(ruler, translator, least_text)
         resources = resources_of(design, group)
         crosses = has_crossings(design, timeline, migration)
         self._layout = layout = lay_out(design, migration, lettering, resources=len(resources), has_crossings=crosses)

@@ -89,7 +89,12 @@ def write_item(path: WritePath, screen_s: float | None, lettering: Lettering) ->
     else:
         words, ground = msg_in("to a disk", "write"), Role.REPLICATION
     chip = pill(
-        replace(lettering, least=_TEXT_SIZE), words, Point(0, 0), role=Role.ON_SOLID, ground=ground, anchor="middle"
+        replace(lettering, least=max(_TEXT_SIZE, lettering.least)),
+        words,
+        Point(0, 0),
+        role=Role.ON_SOLID,
+        ground=ground,
+        anchor="middle",
     )
     return item("write", "", (Group(chip.marks, translation(round(at.x), round(at.y))),), FLOW_Z)
 

@@ -50,6 +50,7 @@ class Film:
         with_finale: bool = True,
         notes: Sequence[Message] = (),
         earlier: Script | None = None,
+        least_closeup_text: float = 0.0,
     ) -> None:
         """Write the script of the run. The frames are composed later, when they are asked for.
 
@@ -76,6 +77,7 @@ class Film:
         self.is_closeup = self.script.is_closeup
         self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
+        self._least_closeup_text = least_closeup_text
         self._has_status = True
         self._has_scale = False
         self._bars: dict[int, SceneItem] = {}
@@ -88,7 +90,7 @@ class Film:
     def _frames(self) -> CloseUp | FilmOverview | NetworkFrames:
         shown = self.design, self.timeline, self.ruler, self.translator
         if self.is_closeup:
-            return CloseUp(*shown, beats=self.beats, starts_s=self._starts_s)
+            return CloseUp(*shown, beats=self.beats, starts_s=self._starts_s, least_text=self._least_closeup_text)
         return self._diagram(*shown, options=self._options, has_status=self._has_status, script=self.script)
 
     def fitted(self, width: float, height: float, readable: float = SCREEN_TEXT, *, has_status: bool = True) -> Film:

@@ -55,6 +55,8 @@ MOVEMENT_PHASES = (
 )
 _PAUSED = frozenset({Phase.STOP_AND_COPY, Phase.OFFLINE, Phase.ROLE_CHANGE, Phase.ONLINE, Phase.RESUME})
 _NO_LEGEND = PictureOptions(legend=False)
+_FRAME_TEXT = 13.4
+"""The widest close-up is printed at half its size, and this text then still measures 6.5 points."""
 _SHOWN_AT = 0.55
 """The fraction of a phase at which its frame is captured: past the middle, when its effect is visible."""
 
@@ -235,7 +237,9 @@ def _driver(design: Design, timeline: Timeline, phase: Phase) -> Message:
 
 def _storyboard(evidence: Evidence, timeline: Timeline, spans: Sequence[PhaseSpan]) -> Storyboard:
     shown = without_third_site(evidence.chosen.design)
-    film = Film(shown, timeline, evidence.ruler, evidence.translator, options=_NO_LEGEND)
+    film = Film(
+        shown, timeline, evidence.ruler, evidence.translator, options=_NO_LEGEND, least_closeup_text=_FRAME_TEXT
+    )
     frames = tuple(_frame(film, number, span) for number, span in enumerate(spans, start=1))
     caption = msg("Live migration to the other site, phase by phase")
     if shown is not evidence.chosen.design:

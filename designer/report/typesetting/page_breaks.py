@@ -25,7 +25,7 @@ HEADING_HEIGHT = {
 _ROOM_FROM_HEADING = {1: 150.0, 2: 110.0, 3: 65.0}
 """By heading level: the space a heading needs below it, or it moves to the next page."""
 _TALLEST_UNBROKEN_SECTION = {1: 210.0, 2: 210.0, 3: 110.0}
-_MOST_FOR_OPENING = 0.3
+_MOST_FOR_OPENING = 0.24
 """The share of a page that an opening may ask for below its heading, and so leave empty."""
 _TALLEST_LEAD_IN = 75.0
 """More text than these five lines may end a page without the table that follows it."""

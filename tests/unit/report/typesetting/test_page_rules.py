@@ -8,8 +8,9 @@ import pytest
 
 from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.report.assemble import assemble_chapters
 from designer.report.chapter import Chapter
-from designer.report.content import Figure, Section, Table, walk
+from designer.report.content import Figure, Section, Storyboard, Table, walk
 from designer.report.profile import Profile
 from designer.report.typesetting.pdf import typeset
 from designer.report.typesetting.typography import as_printed
@@ -108,3 +109,15 @@ def test_the_pages_keep_the_rules(source, profile, language):
     elif source in SAMPLES and len(pages) > 17:
         faults.append(f"it has {len(pages)} pages")
     assert faults == []
+
+
+@pytest.mark.parametrize("source", ["article", "storage-replica", "s2d-campus"])
+def test_the_storyboard_is_legible(source):
+    words, ruler = translator("cs"), BundledRuler()
+    evidence = gather(project_of(source), words, ruler)
+    document = assemble_chapters(evidence, Profile.LLD, "", (Chapter.MIGRATION,), generated={}).tree
+
+    pages = printed_pages(typeset(document, words, ruler, reproducible=True, progress=None).data)
+
+    assert any(isinstance(block, Storyboard) for block in walk(document.blocks))
+    assert list(page_faults(pages)) == []

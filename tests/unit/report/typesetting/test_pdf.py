@@ -349,8 +349,9 @@ def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_
     assert "Figure 1" in next(text for text in pages if "1 Architecture" in text)
 
 
-@pytest.mark.parametrize("lines", range(22, 29))
+@pytest.mark.parametrize("lines", range(24, 29))
 def test_a_chapter_that_opens_with_a_sentence_and_a_table_begins_on_the_table_s_page(lines: int) -> None:
+    """After fewer lines, that would leave a third of the page empty."""
     table = Table("Phases", (Column("A"),), (("row\nb\nc\nd\ne",),) * 8, number=1)
     chapter = Section("Implementation", (Paragraph("A sentence."), table))
 
