@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from copy import replace
+from functools import partial
 from itertools import groupby
 
 from msgspec import Struct
@@ -12,6 +13,7 @@ from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences, 
 from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
+from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.graphics.lettering import Lettering
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import RunOutcome, Step, Timeline
@@ -37,6 +39,7 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import AnalysedDesign, Evidence
+from designer.report.paper import FRAME_SHARE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.terms import PHASE
 from designer.resilience.failover.options import has_enabler
@@ -55,8 +58,6 @@ MOVEMENT_PHASES = (
 )
 _PAUSED = frozenset({Phase.STOP_AND_COPY, Phase.OFFLINE, Phase.ROLE_CHANGE, Phase.ONLINE, Phase.RESUME})
 _NO_LEGEND = PictureOptions(legend=False)
-_FRAME_TEXT = 13.4
-"""The widest close-up is printed at half its size, and this text then still measures 6.5 points."""
 _SHOWN_AT = 0.55
 """The fraction of a phase at which its frame is captured: past the middle, when its effect is visible."""
 
@@ -237,9 +238,10 @@ def _driver(design: Design, timeline: Timeline, phase: Phase) -> Message:
 
 def _storyboard(evidence: Evidence, timeline: Timeline, spans: Sequence[PhaseSpan]) -> Storyboard:
     shown = without_third_site(evidence.chosen.design)
-    film = Film(
-        shown, timeline, evidence.ruler, evidence.translator, options=_NO_LEGEND, least_closeup_text=_FRAME_TEXT
-    )
+    film_with = partial(Film, shown, timeline, evidence.ruler, evidence.translator, options=_NO_LEGEND)
+    room = PORTRAIT.room_width, FRAME_SHARE * PORTRAIT.room_height
+    least_text = least_text_in(lambda least: film_with(least_closeup_text=least).bounds, *room, SMALLEST_TEXT)
+    film = film_with(least_closeup_text=least_text)
     frames = tuple(_frame(film, number, span) for number, span in enumerate(spans, start=1))
     caption = msg("Live migration to the other site, phase by phase")
     if shown is not evidence.chosen.design:
