@@ -154,7 +154,7 @@ def test_a_vm_without_a_replica_is_named():
     name = DESIGNS["3+1"]().vms[0].name
 
     assert f"restored from a backup: {name}." in chapter("3+1", Profile.HLD, Chapter.STORAGE)
-    assert f"Without a replica\nName\nReason\n{name}" in chapter("3+1", Profile.LLD, Chapter.STORAGE)
+    assert f"Without a replica\nName\n{name}" in chapter("3+1", Profile.LLD, Chapter.STORAGE)
 
 
 @pytest.mark.every_case
