@@ -10,6 +10,8 @@ from designer.report.content import Column, Table
 from designer.report.typesetting.styles import CELL_PADDING
 
 _WIDE_WORD = 120.0
+_LONG_NAME, _MOST_FOR_LONG_NAMES = 190.0, 0.9
+"""A longer word, such as the name of a setting, is kept whole too if the words then take no more than that share."""
 _MOST_OF_ROOM = 0.6
 _SHORT_TEXT, _MOST_FOR_SHORT_TEXTS = 76.0, 0.8
 
@@ -37,7 +39,9 @@ def column_widths(
     gets its widest word, and its short texts if there is room. The remainder goes to
     the columns whose texts would still wrap, and then by the shares.
     """
-    needs = [_column_need(column, extents) for column, extents in zip(columns, cells, strict=True)]
+    needs = _column_needs(columns, cells, _LONG_NAME)
+    if fsum(need.least_width for need in needs) > _MOST_FOR_LONG_NAMES * room:
+        needs = _column_needs(columns, cells, _WIDE_WORD)
 
     least_widths = [need.least_width for need in needs]
     if fsum(least_widths) >= room:  # even words must break
@@ -55,7 +59,7 @@ def column_widths(
 
 def least_width(columns: Sequence[Column], cells: Sequence[Sequence[tuple[float, float]]]) -> float:
     """Return the width below which the table must break words."""
-    return fsum(_column_need(column, extents).least_width for column, extents in zip(columns, cells, strict=True))
+    return fsum(need.least_width for need in _column_needs(columns, cells, _WIDE_WORD))
 
 
 class _ColumnNeed(Struct, frozen=True):
@@ -77,10 +81,16 @@ class _ColumnNeed(Struct, frozen=True):
         return max((wanted_width - self.least_width) * self.share, 0.0)
 
 
-def _column_need(column: Column, extents: Sequence[tuple[float, float]]) -> _ColumnNeed:
+def _column_needs(
+    columns: Sequence[Column], cells: Sequence[Sequence[tuple[float, float]]], most_for_word: float
+) -> list[_ColumnNeed]:
+    return [_column_need(column, extents, most_for_word) for column, extents in zip(columns, cells, strict=True)]
+
+
+def _column_need(column: Column, extents: Sequence[tuple[float, float]], most_for_word: float) -> _ColumnNeed:
     widest_word = max((word for word, _ in extents), default=0.0)
     widest_line = max((line for _, line in extents), default=0.0)
-    narrowest = max(column.least, min(widest_word, _WIDE_WORD))
+    narrowest = max(column.least, min(widest_word, most_for_word))
     return _ColumnNeed(narrowest, max(narrowest, widest_line), column.share)
 
 

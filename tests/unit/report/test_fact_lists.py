@@ -2,7 +2,7 @@
 
 from designer.base.texts import ENGLISH
 from designer.report.content import Column, Facts, Paragraph, Table, texts_in
-from designer.report.single_rows import without_single_rows
+from designer.report.fact_lists import without_single_rows
 
 
 def test_one_row_becomes_facts_with_the_caption_and_the_note_but_without_dashes():
