@@ -11,7 +11,10 @@ LETTER_WIDTH, LETTER_HEIGHT = 612.0, 792.0
 MILLIMETRE = 72 / 25.4
 IMAGE_SHARE = 0.7
 MOST_REDUCED = 0.7
-STORY_TEXT_WIDTH = 176.0
+MOST_EMPTY = 0.32
+"""The share of a page that may stay empty: a third, less the space that lies below a last line anyway."""
+FRAME_SHARE = 0.36
+"""The share of a page's height that the picture of a storyboard's frame may take."""
 
 
 class Sheet(Struct, frozen=True):

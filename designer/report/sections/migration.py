@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from copy import replace
+from functools import partial
 from itertools import groupby
 
 from msgspec import Struct
@@ -12,6 +13,7 @@ from designer.base.texts import Decimal, Message, Param, msg, msg_n, sentences, 
 from designer.base.units import duration_text, exact_duration_text, percent_text
 from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
+from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.graphics.lettering import Lettering
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import RunOutcome, Step, Timeline
@@ -28,7 +30,6 @@ from designer.report.content import (
     Column,
     Figure,
     FigureOrigin,
-    Landscape,
     Paragraph,
     Row,
     Section,
@@ -38,6 +39,7 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import AnalysedDesign, Evidence
+from designer.report.paper import FRAME_SHARE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.comparison import BARS_SCALE, BARS_WIDTH
 from designer.report.terms import PHASE
 from designer.resilience.failover.options import has_enabler
@@ -112,7 +114,7 @@ def migration_section(evidence: Evidence) -> Section:
             return Section(title, (blocks[-1],))
     if spans:
         blocks += _chart(evidence, timeline, spans)
-        blocks += (timing_table(variant.design, timeline, spans), Landscape((_storyboard(evidence, timeline, spans),)))
+        blocks += (timing_table(variant.design, timeline, spans), _storyboard(evidence, timeline, spans))
     return Section(title, tuple(blocks))
 
 
@@ -236,7 +238,10 @@ def _driver(design: Design, timeline: Timeline, phase: Phase) -> Message:
 
 def _storyboard(evidence: Evidence, timeline: Timeline, spans: Sequence[PhaseSpan]) -> Storyboard:
     shown = without_third_site(evidence.chosen.design)
-    film = Film(shown, timeline, evidence.ruler, evidence.translator, options=_NO_LEGEND)
+    film_with = partial(Film, shown, timeline, evidence.ruler, evidence.translator, options=_NO_LEGEND)
+    room = PORTRAIT.room_width, FRAME_SHARE * PORTRAIT.room_height
+    least_text = least_text_in(lambda least: film_with(least_closeup_text=least).bounds, *room, SMALLEST_TEXT)
+    film = film_with(least_closeup_text=least_text)
     frames = tuple(_frame(film, number, span) for number, span in enumerate(spans, start=1))
     caption = msg("Live migration to the other site, phase by phase")
     if shown is not evidence.chosen.design:

@@ -18,7 +18,7 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.report.content import Callout, StoryFrame, Tone
 from designer.report.images import Bitmap
-from designer.report.paper import MOST_REDUCED, Sheet
+from designer.report.paper import MOST_REDUCED, SMALLEST_TEXT, Sheet
 from designer.report.typesetting.marks import draw_marks
 from designer.report.typesetting.styles import (
     CALLOUT_TEXT,
@@ -29,7 +29,6 @@ from designer.report.typesetting.styles import (
     FRAME_TITLE,
     FRAME_WHY,
     GROUNDS,
-    NOTE_SIZE,
     TABLE_SIZE,
     colour,
 )
@@ -37,7 +36,7 @@ from designer.report.typesetting.text import Typesetter
 
 _BARS = {Tone.BAD: Role.FAILED, Tone.CAUTION: Role.REPLICATION, Tone.GOOD: Role.ONLINE}
 _TALLEST_WHOLE_CALLOUT = 250.0
-_FRAME_GAP, _COLUMN_GAP = 18.0, 22.0
+_BELOW_FRAME, _COLUMN_GAP = 6.0, 22.0
 _DOT_STEP, _DOT_SIZE = 4.0, 0.7
 _ROUND_CAP = 1
 _PASSAGE = "passage_name"
@@ -119,6 +118,14 @@ class Anchored(Paragraph):  # type: ignore[misc]  # reportlab has no types
         if self.bookmark:
             canvas.addOutlineEntry(self.bookmark, self.key, level=self.level, closed=int(self.level > 0))
         super().draw()
+
+
+def is_chapter_heading(flowable: Flowable) -> bool:
+    return isinstance(flowable, Anchored) and bool(flowable.bookmark) and flowable.level == 0
+
+
+def is_figure_caption(flowable: Flowable) -> bool:
+    return isinstance(flowable, Anchored) and flowable.key.startswith("figure")
 
 
 class ContentsLine(Flowable):  # type: ignore[misc]  # reportlab has no types
@@ -222,13 +229,13 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
         self._room = width
 
     def reduce_by(self, height: float) -> bool:
-        """Make the picture so much lower than at full scale; if its text would be less than a note's, restore that."""
+        """Make the picture so much lower than at full scale; if its text would become illegible, restore that."""
         self._scale = self._full_scale
         if height <= 0:
             return True
         scale = self._full_scale - (height + 1) / self._scene.bounds.height
         sizes = (text.size * transform.a for text, transform in texts_of(self._scene.marks))
-        if scale < MOST_REDUCED * self._full_scale or any(size * scale < NOTE_SIZE for size in sizes):
+        if scale < MOST_REDUCED * self._full_scale or any(size * scale < SMALLEST_TEXT for size in sizes):
             return False
         self._scale = scale
         return True
@@ -297,35 +304,14 @@ def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
     return made
 
 
-class StoryPicture(PdfTable):  # type: ignore[misc]  # reportlab has no types
-    """A storyboard frame with its text, sized so that two fill a page."""
-
-
-def story_frame(frame: StoryFrame, setter: Typesetter, *, scale: float, width: float) -> Flowable:
-    """Place the diagram on the left and its description on the right."""
-    box = frame.scene.bounds
-    picture = Picture(frame.scene, scale, box.width * scale)
-    words = _frame_words(frame, setter)
-    left = box.width * scale
-    made = StoryPicture([[picture, "", words]], colWidths=[left, _FRAME_GAP, width - left - _FRAME_GAP], hAlign="LEFT")
-    return styled(
-        made,
-        ("VALIGN", (0, 0), (-1, -1), "TOP"),
-        ("LEFTPADDING", (0, 0), (-1, -1), 0),
-        ("RIGHTPADDING", (0, 0), (-1, -1), 0),
-        ("TOPPADDING", (0, 0), (-1, -1), 6),
-        ("BOTTOMPADDING", (0, 0), (-1, -1), 8),
-        ("LINEABOVE", (0, 0), (-1, 0), 0.5, colour(Role.LINE)),
-    )
-
-
-def _frame_words(frame: StoryFrame, setter: Typesetter) -> list[Flowable]:
-    return [
-        setter.paragraph(frame.title, FRAME_TITLE, label=str(frame.number or "")),
-        *([setter.paragraph(frame.time, FRAME_TIME)] if frame.time else []),
-        *(setter.paragraph(text, FRAME_TEXT) for text in frame.texts),
-        *([setter.paragraph(frame.why, FRAME_WHY)] if frame.why else []),
-    ]
+def story_frame(frame: StoryFrame, setter: Typesetter, *, scale: float, width: float) -> list[Flowable]:
+    """Keep the title, the diagram and the first text together. The other texts may go on to the next page."""
+    title = setter.paragraph(frame.title, FRAME_TITLE, label=str(frame.number or ""))
+    time = [setter.paragraph(frame.time, FRAME_TIME)] if frame.time else []
+    texts = [setter.paragraph(text, FRAME_TEXT) for text in frame.texts]
+    why = [setter.paragraph(frame.why, FRAME_WHY)] if frame.why else []
+    picture = Picture(frame.scene, scale, width)
+    return [Kept([title, *time, picture, gap(_BELOW_FRAME), *texts[:1]]), *texts[1:], *why]
 
 
 def gap(height: float) -> Flowable:
