@@ -1,32 +1,31 @@
-"""Print a table that would have only one row as a sentence.
+"""Print a table that has only one row as a sentence, or else as a list of facts.
 
-The paragraph keeps the table's name, so a table that the architect has hidden stays hidden. Unless the chapter has a
-sentence of its own, the caption leads in, and each value follows the title of its column:
-"**Changes to the cluster.** Memory. Today: 256 GiB. Planned: 512 GiB."
+This is done after the architect's wording has been applied, so a reworded caption never takes the place of the row.
 """
 
-from designer.base.texts import Message, as_message, msg, sentences, with_aside, with_full_stop, with_label
-from designer.report.content import Cell, FigureOrigin, GroupRow, Paragraph, Table, Text
+from collections.abc import Iterator
+from copy import replace
+
+from msgspec import structs
+
+from designer.base.texts import Message, as_message, with_full_stop
+from designer.report.content import Block, Cell, Facts, GroupRow, Landscape, Look, Paragraph, Section, Table, Text
+from designer.report.wording.names import note_name
 
 _NO_VALUES = ("", "–")
 
 
-def table_or_sentence(table: Table, sentence: Message | None = None) -> Table | Paragraph:
-    """Return a table of several rows as it is. It must have no note, which would be a passage of its own."""
-    assert not table.note
-    rows = [row for row in table.rows if not isinstance(row, GroupRow)]
-    if len(rows) != 1:
-        return table
-    if sentence is not None:
-        return Paragraph(sentence, name=table.name)
-
-    subject, *values = map(_text_of, rows[0])
-    parts = [subject]
-    for column, value in zip(table.columns[1:], values, strict=False):
-        if value not in _NO_VALUES:
-            parts.append(with_label(column.title, value))
-    text = sentences(*map(ended, parts))
-    return Paragraph(text, label=with_full_stop(table.caption), name=table.name)
+def without_single_rows(blocks: tuple[Block, ...]) -> Iterator[Block]:
+    """What takes a table's place has its name, so that a click on it finds the passage."""
+    for block in blocks:
+        if isinstance(block, Section | Landscape):
+            yield structs.replace(block, blocks=tuple(without_single_rows(block.blocks)))
+        elif isinstance(block, Table) and (cells := _only_row(block)):
+            yield _in_place_of(block, cells)
+            if block.note:
+                yield Paragraph(block.note, Look.NOTE, name=note_name(block.name) if block.name else "")
+        else:
+            yield block
 
 
 def ended(text: Text) -> Message:
@@ -34,7 +33,24 @@ def ended(text: Text) -> Message:
     return as_message(text) if str(text).endswith((".", "!", "?")) else with_full_stop(text)
 
 
-def _text_of(cell: Cell | Text) -> Text:
-    if not isinstance(cell, Cell):
-        return cell
-    return with_aside(cell.text, msg("assumed")) if cell.origin is FigureOrigin.ASSUMED else cell.printed_text
+def _only_row(table: Table) -> list[Cell]:
+    """Return no cells if the table has several rows. A subheading is no row, but the architect's text is."""
+    rows = [row for row in table.rows if not isinstance(row, GroupRow) or row.own_text or row.is_total]
+    if len(rows) != 1 or isinstance(rows[0], GroupRow):
+        return []
+    return [cell if isinstance(cell, Cell) else Cell(cell) for cell in rows[0]]
+
+
+def _in_place_of(table: Table, cells: list[Cell]) -> Paragraph | Facts:
+    name = table.name or "".join(table.row_names)
+    if table.sentence:
+        has_own_caption = isinstance(table.caption, str) and bool(table.caption)
+        return Paragraph(table.sentence, label=ended(table.caption) if has_own_caption else "", name=name)
+    if len(table.columns) == 1:
+        return Paragraph(cells[0].printed_text, label=ended(table.caption or table.columns[0].title), name=name)
+
+    items: list[tuple[Text, Cell | Text]] = []
+    for column, cell in zip(table.columns, cells, strict=False):
+        if cell.text not in _NO_VALUES:
+            items.append((column.title, replace(cell, text=cell.printed_text, strong=False, capital=False)))
+    return Facts(tuple(items), name, table.caption)

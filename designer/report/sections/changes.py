@@ -10,7 +10,6 @@ from designer.model.project_data.baseline import Baseline
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Bullets, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
-from designer.report.single_rows import table_or_sentence
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.change_rows import ChangeGroup, cells_of, group_of
 from designer.report.versions.history import current_version, earlier_design, earlier_versions, subject_of
@@ -112,7 +111,7 @@ def _section_with_table(previous: Baseline, changes: list[_Change]) -> Section:
     columns = tuple(Column(title, share=1) for title in (msg("Item"), earlier, msg("This version")))
     table = Table(msg("Before and after"), columns, tuple(rows), name="before-and-after")
     opening = opening or [Paragraph(_since(previous), name="since")]
-    return Section(Chapter.CHANGES.heading, (*opening, table_or_sentence(table), *remarks))
+    return Section(Chapter.CHANGES.heading, (*opening, table, *remarks))
 
 
 def _section(chapter: Chapter, previous: Baseline, items: tuple[Text, ...]) -> Section:

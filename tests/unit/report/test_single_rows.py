@@ -1,39 +1,36 @@
-"""A table with one row is printed as a sentence, under the same name and with all its values."""
+"""A table of one row as a list of facts or a sentence."""
 
-import pytest
+from copy import replace
 
-from designer.base.texts import msg
-from designer.model.project import Project
-from designer.model.project_data.register import DocumentDetails
-from designer.report.content import Cell, Column, FigureOrigin, GroupRow, Table
-from designer.report.single_rows import table_or_sentence
-from tests.support.own_wording import printed, reworded
-from tests.support.plain_texts import plain
-from tests.support.unstretched import single_site
-
-COLUMNS = tuple(map(Column, ("Wave", "Data", "Batches", "Remark")))
-ROW = (Cell("Pilot"), Cell("48 GiB", origin=FigureOrigin.ASSUMED), "–", msg("It is small."))
+from designer.base.texts import ENGLISH, msg
+from designer.report.content import Column, Facts, Paragraph, Table, texts_in
+from designer.report.single_rows import without_single_rows
 
 
-def test_one_row_becomes_a_sentence_that_keeps_the_mark_of_an_assumption():
-    paragraph = table_or_sentence(Table("The move", COLUMNS, (GroupRow("First"), ROW), name="waves"))
+def test_one_row_becomes_facts_with_the_caption_and_the_note_but_without_dashes():
+    columns = (Column("Link"), Column("Route"), Column("Rate"))
+    table = Table("Links", columns, (("LAN", "–", "1 Gbit/s"),), "Assumed.", name="links")
 
-    assert (paragraph.name, plain(paragraph.label)) == ("waves", "The move.")
-    assert plain(paragraph.text) == "Pilot. Data: 48 GiB (assumed). Remark: It is small."
+    facts, note = blocks = tuple(without_single_rows((table,)))
 
-
-def test_two_rows_stay_a_table():
-    table = Table("The move", COLUMNS, (ROW, ROW))
-
-    assert table_or_sentence(table) is table
+    assert (type(facts), facts.name, note.name) == (Facts, "links", "links/note")
+    assert list(filter(None, texts_in(blocks))) == ["Links", "Link", "LAN", "Rate", "1 Gbit/s", "Assumed."]
 
 
-@pytest.mark.slow
-def test_an_estimated_budget_is_a_sentence_unless_the_architect_has_reworded_its_table():
-    project = Project(designs=(single_site(1, vms=1),), document=DocumentDetails(indicative_budget=True))
-    with_own_note = printed(reworded(project, {"materials/budget/note": "Prices of May."}))
+def test_one_cell_becomes_a_sentence_and_two_rows_stay_a_table():
+    one, two = (Table("Risks", (Column("Risk"),), (("It rains.",),) * count) for count in (1, 2))
 
-    assert "The budget allows" in printed(project)
-    assert "Each year" not in printed(project)
-    assert "Prices of May." in with_own_note
-    assert "The budget allows" not in with_own_note
+    sentence, table = without_single_rows((one, two))
+
+    assert (type(sentence), ENGLISH.render(sentence.label), sentence.text) == (Paragraph, "Risks.", "It rains.")
+    assert table is two
+
+
+def test_a_table_with_a_sentence_of_its_own_prints_that_and_keeps_the_architects_caption():
+    columns = (Column("Guest OS"), Column("VMs"))
+    table = Table(msg("Guest operating systems"), columns, (("Linux", "4"),), sentence="All VMs run Linux.")
+
+    generated, reworded = without_single_rows((table, replace(table, caption="Systems")))
+
+    assert (generated.label, generated.text) == ("", "All VMs run Linux.")
+    assert (ENGLISH.render(reworded.label), reworded.text) == ("Systems.", "All VMs run Linux.")

@@ -25,7 +25,6 @@ from designer.report.content import Cell, Column, Paragraph, Row, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
 from designer.report.sections.topics import Topic, topics_table
-from designer.report.single_rows import table_or_sentence
 
 
 def backup_chapter(evidence: Evidence) -> Section | None:
@@ -41,7 +40,7 @@ def backup_chapter(evidence: Evidence) -> Section | None:
     blocks = (
         Paragraph(_opening(design, plan), name="conclusion"),
         topics_table(msg("Topic"), msg("Design"), topics, caption=msg("The backup and its size"), name="sizing"),
-        table_or_sentence(_restores_table(assessment, plan, table)),
+        _restores_table(assessment, plan, table),
     )
     return Section(Chapter.BACKUP.heading, blocks)
 

@@ -17,7 +17,7 @@ _COLUMNS = (
 
 
 def decisions_section(evidence: Evidence, *, with_own: bool) -> Section | None:
-    """A single decision is a sentence, and a table in which none has an alternative has no column for it."""
+    """A table in which no decision has an alternative has no column for it."""
     ours = design_decisions(evidence)
     entries = printed_entries(evidence.project, evidence.chosen.design) if with_own else ()
     own = [entry for entry in entries if entry.kind is RegisterKind.DECISION]
@@ -25,8 +25,6 @@ def decisions_section(evidence: Evidence, *, with_own: bool) -> Section | None:
         return None
     grounds = [ground for decision in ours for ground in decision.grounds]
     columns = _COLUMNS if any(ground.instead_of for ground in grounds) else _COLUMNS[:2]
-    if len(grounds) + len(own) == 1:
-        columns = ()
     rows = [row for decision in ours for row in _our_rows(decision, columns)]
     rows += [_own_row(entry, columns) for entry in own]
     return Section(msg("Design decisions"), tuple(rows), name="decisions")
@@ -50,6 +48,6 @@ def _own_row(entry: RegisterEntry, columns: tuple[Column, ...]) -> Paragraph:
     return Paragraph(reason, label=entry.text, name="own", row=_row(columns, entry.text, reason or "–", "–"))
 
 
-def _row(columns: tuple[Column, ...], choice: Text, reason: Text, instead_of: Text) -> TableRow | None:
+def _row(columns: tuple[Column, ...], choice: Text, reason: Text, instead_of: Text) -> TableRow:
     cells = (Cell(choice, strong=True), Cell(reason), Cell(instead_of))
-    return TableRow(columns, cells[: len(columns)]) if columns else None
+    return TableRow(columns, cells[: len(columns)])

@@ -126,7 +126,7 @@ def _site_returns(variant: AnalysedDesign, loss: PlayedFailure) -> Iterator[Sect
     if loss.repaired is None:
         return
     site = lost_site_name(design, loss.effect)
-    picture = _picture(variant, loss.repaired.end, msg("After the repair of {site}", site=site))
+    picture = _picture(variant, loss.repaired.end, msg("After the repair of {site}, before the failback", site=site))
     # The passage had this name in the chapter on failures, and projects store it.
     failback = Paragraph(writer_of(design).failback_after_loss(variant.assessment), name=full_name("outages/failback"))
     blocks = (failback, *_moment(None, picture, as_sentence(migration_headline(variant))))

@@ -26,7 +26,6 @@ from designer.report.sections.waves import (
     total_copy_s,
     waves,
 )
-from designer.report.single_rows import table_or_sentence
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _LONGEST_BATCH = msg("Longest batch")
@@ -55,7 +54,7 @@ def implementation_section(variant: AnalysedDesign) -> Section | None:
     if moves:
         about_move = sentences(_window(len(moves)), _copy_rate(design), _too_large(moves), *_protection(design, moves))
         blocks.append(Paragraph(about_move, label=msg("The move."), name="move"))
-        blocks.append(table_or_sentence(_waves_table(design, all_waves)))
+        blocks.append(_waves_table(design, all_waves))
         blocks.append(Paragraph(_way_back(design), label=msg("The way back."), name="way-back"))
     return Section(Chapter.IMPLEMENTATION.heading, tuple(blocks))
 

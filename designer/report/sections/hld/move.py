@@ -8,7 +8,6 @@ from designer.report.content import Block, Cell, Column, Paragraph, Section, Tab
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.scope import current_state_section, removed_since_issue
 from designer.report.sections.hld.today import state_blocks
-from designer.report.single_rows import table_or_sentence
 
 
 def current_state_chapter(evidence: Evidence) -> Section | None:
@@ -34,6 +33,6 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
         )
     if rows:
         columns = (Column(msg("Topic")), Column(msg("Finding"), share=3))
-        table = Table(msg("What needs attention before the move"), columns, tuple(rows), name="before-move")
-        blocks.append(table_or_sentence(table, rows[0][1]))
+        caption = msg("What needs attention before the move")
+        blocks.append(Table(caption, columns, tuple(rows), name="before-move", sentence=rows[0][1]))
     return Section(msg("Current state"), tuple(blocks)) if blocks else None

@@ -11,7 +11,6 @@ from designer.report.sections.bill.table import bill_table
 from designer.report.sections.budget import budget_blocks, cost_sentence
 from designer.report.sections.hld.core_network import Prerequisites, client_topics, prerequisites_table
 from designer.report.sections.hld.operations import operating_needs
-from designer.report.single_rows import table_or_sentence
 from designer.report.stated_cost import StatedCost
 
 
@@ -32,7 +31,7 @@ def purchase_section(
     tables = (bill, *budget_blocks(stated)) if stated and stated.is_budget else (bill,)
     amount = cost_sentence(stated) if stated and stated.total.estimated else _total_text(cost)
     opener = sentences(amount, left_out_text(design, cost))
-    provided = table_or_sentence(prerequisites_table(_prerequisites(assessment), may_be_billed=has_own_items(cost)))
+    provided = prerequisites_table(_prerequisites(assessment), may_be_billed=has_own_items(cost))
     return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener, name="conclusion"), *tables, *chart, provided))
 
 

@@ -1,6 +1,7 @@
 """The scope and current state chapters."""
 
 from collections.abc import Callable
+from copy import replace
 from operator import attrgetter
 
 from designer.base.texts import Message, as_message, msg, msg_n, sentences
@@ -12,7 +13,6 @@ from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.single_rows import table_or_sentence
 from designer.report.versions.history import earlier_versions, subject_of
 from designer.report.versions.removed_vms import removed_vm_names
 
@@ -39,7 +39,7 @@ def current_state_section(estate: EstateSummary | None, removed: Message | None 
         return None
     blocks: list[Block] = [Paragraph(_totals(estate), name="totals")]
     if any(cluster.name for cluster in estate.clusters):
-        blocks.append(table_or_sentence(_clusters(estate), _cluster_text(estate.clusters[0])))
+        blocks.append(replace(_clusters(estate), sentence=_cluster_text(estate.clusters[0])))
     if any(system.name for system in estate.systems):
         blocks.append(_systems(estate))
     if any(entry.vms for entry in estate.left_out):
@@ -135,7 +135,7 @@ def _cluster_text(cluster: ClusterSummary) -> Message:
     return sentences(where, hosts if cluster.hosts else None, off if cluster.powered_off else None)
 
 
-def _systems(estate: EstateSummary) -> Table | Paragraph:
+def _systems(estate: EstateSummary) -> Table:
     known = [system for system in estate.systems if system.name][:_MOST_SYSTEMS]
     rows: list[Row] = [(system.name, as_message(system.count)) for system in known]
     total = sum(system.count for system in estate.systems)
@@ -144,10 +144,10 @@ def _systems(estate: EstateSummary) -> Table | Paragraph:
     counted = msg("All VMs") if total > estate.running else msg("Running VMs")
     columns = (Column(msg("Guest OS"), share=4), Column(counted, Align.RIGHT))
     table = Table(msg("Guest operating systems"), columns, tuple(rows), name="guest-systems")
-    return table_or_sentence(table, msg("The guest operating system is {name}.", name=known[0].name))
+    return replace(table, sentence=msg("The guest operating system is {name}.", name=known[0].name))
 
 
-def _left_out(estate: EstateSummary) -> Table | Paragraph:
+def _left_out(estate: EstateSummary) -> Table:
     why = {
         LeftOutReason.POWERED_OFF: msg("Powered off in the inventory"),
         LeftOutReason.APPLIANCE: msg("VMware's own appliances, such as vCenter"),
@@ -159,4 +159,4 @@ def _left_out(estate: EstateSummary) -> Table | Paragraph:
     }
     rows = tuple((why[entry.reason], as_message(entry.vms)) for entry in estate.left_out if entry.vms)
     columns = (Column(msg("Reason"), share=4), Column(msg("Count"), Align.RIGHT))
-    return table_or_sentence(Table(msg("What the design does not include"), columns, rows, name="not-included"))
+    return Table(msg("What the design does not include"), columns, rows, name="not-included")

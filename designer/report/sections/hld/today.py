@@ -25,7 +25,6 @@ from designer.report.sections.story.advice import site_losses_text
 from designer.report.sections.story.headlines import as_sentence, failure_headline
 from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.variants import overview_figure
-from designer.report.single_rows import table_or_sentence
 
 _DIAGRAM_HEIGHT, _COST_WIDTH = 190.0, 92.0
 _TODAY, _PLANNED = msg("Today"), msg("Planned")
@@ -65,7 +64,7 @@ def state_blocks(today: AnalysedDesign, *, is_review: bool) -> Iterator[Block]:
         first_rows = {row.action: row for row in reversed(rows)}
         above = msg("As above")
         table.add(msg("Action"), lambda row: (row.action or "") if first_rows[row.action] is row else above, share=4)
-    yield table_or_sentence(replace(table.build(msg("What needs attention today"), name="today-rows"), has_marks=True))
+    yield replace(table.build(msg("What needs attention today"), name="today-rows"), has_marks=True)
 
 
 def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:

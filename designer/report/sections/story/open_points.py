@@ -19,7 +19,6 @@ from designer.base.texts import (
     Message,
     msg,
     msg_n,
-    sentence_of,
     sentences,
     with_aside,
     with_full_stop,
@@ -27,7 +26,7 @@ from designer.base.texts import (
     with_semicolons,
 )
 from designer.model.tiers import tier_title
-from designer.report.content import Cell, Column, Paragraph, Row, Table, Tone
+from designer.report.content import Cell, Column, Row, Table, Tone
 
 OPEN_POINTS = msg("Open points")
 _MOST_LINES, _MOST_RESULTS = 5, 3
@@ -76,15 +75,7 @@ def further_points_text(table: RequirementTable) -> Message | None:
     return msg_n("{n} more point is open.", "{n} more points are open.", len(further))
 
 
-def open_points_block(table: RequirementTable) -> Table | Paragraph:
-    """Return the table of the leading points, or two sentences if it would have a single row."""
-    first, *others = all_points(table)
-    if not others and len(first.lines) == 1:
-        (line,) = first.lines
-        text = sentences(sentence_of(line.result), with_full_stop(first.action))
-        subject = with_aside(line.subject, line.label) if line.label else line.subject
-        return Paragraph(text, label=with_full_stop(subject), name="open-points")
-
+def open_points_table(table: RequirementTable) -> Table:
     rows: list[Row] = []
     for point in leading_points(table):
         action = Cell(point.action)

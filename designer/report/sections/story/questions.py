@@ -45,7 +45,6 @@ def question_blocks(questions: Sequence[ClientQuestion]) -> tuple[Paragraph | Ta
     if not questions:
         return ()
     title = Paragraph("", Look.LEAD, label=PLEASE_CONFIRM, name="assumed-title")
-    if len(questions) == 1:
-        return title, Paragraph(questions[0].assumed, label=questions[0].question, name="assumed")
     rows = tuple((Cell(asked.question, strong=True), Cell(asked.assumed)) for asked in questions)
-    return title, Table("", _COLUMNS, rows, name="assumed")
+    only_question = sentences(questions[0].question, msg("We assumed: {answer}", answer=questions[0].assumed))
+    return title, Table("", _COLUMNS, rows, name="assumed", sentence=only_question)

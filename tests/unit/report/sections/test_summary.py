@@ -44,7 +44,10 @@ def tables(section):
 def open_points(evidence):
     """Return the status mark, subject, result and action of each line."""
     table = next((block for block in summary_section(evidence).blocks if block.name == "summary/open-points"), None)
-    return [(row[0].tone, *map(plain, row)) for row in table.rows] if table else []
+    if table is None:
+        return []
+    rows = table.rows if isinstance(table, Table) else [[value for _, value in table.items]]
+    return [(row[0].tone, *map(plain, row)) for row in rows]
 
 
 @pytest.mark.every_case

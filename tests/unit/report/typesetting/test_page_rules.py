@@ -104,9 +104,8 @@ def test_the_pages_keep_the_rules(source, profile, language):
     texts = [as_printed(words.render(text), language) for text in texts_of(document)]
     faults = [*page_faults(pages), *figure_faults(document, result.regions), *number_faults(pages)]
     faults += [f"{word} is split" for word in split_words(pages, texts)]
-    if profile is Profile.LLD:
-        faults += single_rows(document)
-    elif source in SAMPLES and len(pages) > 17:
+    faults += single_rows(document)
+    if profile is Profile.HLD and source in SAMPLES and len(pages) > 17:
         faults.append(f"it has {len(pages)} pages")
     assert faults == []
 
