@@ -14,8 +14,8 @@ from designer.report.content import Text
 from designer.report.evidence import AnalysedDesign, cover_diagram
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.control import title_of
+from designer.report.sections.hld.decisions import design_decisions
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.decisions import design_decisions
 from designer.report.sections.story.headlines import as_sentence
 from designer.report.sections.story.overview_texts import structure_text
 from designer.report.sections.variants import alt_text

@@ -10,7 +10,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.assumptions import assumptions_section
 from designer.report.sections.hld.cost_chart import cost_chart
-from designer.report.sections.hld.decisions import decisions_section
+from designer.report.sections.hld.decisions_table import decisions_section
 from designer.report.sections.hld.networks import short_networks_section
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.purchase import purchase_section

@@ -1,4 +1,4 @@
-"""The chapter How it works: four moments of a simulation, each with its explanation, its picture and its result."""
+"""The chapter How it works: four moments of a simulation, each with its explanation, its result and its picture."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -161,10 +161,9 @@ def _result(variant: Assessment, failure: Effect, row_id: RowId) -> Message | No
 
 def _moment(explanation: Message | None, picture: Figure, result: Message | None) -> tuple[Block, ...]:
     blocks: list[Block] = [Paragraph(explanation, name="explanation")] if explanation else []
-    blocks.append(picture)
     if result:
         blocks.append(Paragraph(result, label=with_full_stop(msg("Result")), name="result"))
-    return tuple(blocks)
+    return *blocks, picture
 
 
 def _picture(

@@ -14,7 +14,7 @@ from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Ro
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.hld.cost_chart import cost_chart
-from designer.report.sections.story.decisions import BY_COST, evaluated_alternatives, with_drawback
+from designer.report.sections.hld.decisions import BY_COST, evaluated_alternatives, with_drawback
 from designer.report.sections.story.option_rows import (
     ALIKE_IN_THESE_TITLE,
     OptionRow,

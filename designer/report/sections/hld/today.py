@@ -78,7 +78,7 @@ def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
     notes = _rounds_text(today.design, chosen.design), _shutdown_text(today.design, chosen.design), rent
     opening = Paragraph(sentences(_OPENING, *notes), name="conclusion")
     tables = (_changes_table(evidence, changes), _results_table(today.assessment, chosen))
-    return Section(Chapter.IMPLEMENTATION.heading, (opening, *map(table_or_sentence, tables)))
+    return Section(Chapter.IMPLEMENTATION.heading, (opening, *tables))
 
 
 def _rounds_text(today: Design, design: Design) -> Message | None:

@@ -21,9 +21,9 @@ from designer.planning.generate import generate
 from designer.report.content import Section
 from designer.report.sections.failures import failure_list, recovery_section
 from designer.report.sections.hld.backup import backup_chapter
+from designer.report.sections.hld.decisions import design_decisions
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.hld.servers import workload_table
-from designer.report.sections.story.decisions import design_decisions
 from designer.report.sections.story.risks import warnings_text
 from tests.support.designs import changed_all, with_settings
 from tests.support.evidence import evidence_of

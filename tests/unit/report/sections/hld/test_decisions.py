@@ -9,7 +9,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.chapter import Chapter
 from designer.report.content import Section, walk
 from designer.report.profile import Profile
-from designer.report.sections.story.decisions import design_decisions
+from designer.report.sections.hld.decisions import design_decisions
 from designer.report.subject import find_subject, missing_reason_notice
 from tests.support.documents import assemble, gather
 from tests.support.plain_texts import plain, prose_of
