@@ -8,6 +8,7 @@ line by hand only if its passage is no longer generated, and then list it in
 import ast
 import re
 from collections import Counter
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -67,10 +68,10 @@ def check_names(case, document):
     assert [" ".join(map(str, texts_in((block,))))[:80] for block in blocks if not block.name] == []
     assert [block.name for block in blocks if block.name not in names and not chapter_of_text(block.name)] == []
     assert [name for name, uses in names.items() if uses > 1 or not FULL_NAME.fullmatch(name)] == []
-    misnamed = [
-        block for block in blocks if not isinstance(block, Section) and block.name.endswith(("/heading", "/note"))
-    ]
-    assert misnamed == []
+    # A table of one row is printed as a sentence or as facts, and its note then follows as a paragraph.
+    for before, block in pairwise(blocks):
+        if not isinstance(block, Section) and block.name.endswith(("/heading", "/note")):
+            assert block.name == f"{before.name}/note"
 
 
 @pytest.mark.slow
