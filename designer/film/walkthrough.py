@@ -9,7 +9,7 @@ from designer.assessment.event_result import failure_result
 from designer.assessment.main_failures import presented_failure
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
-from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.simulation import Simulation
 from designer.film.next_action import next_action
 from designer.film.replay import replay, replayed_simulation
@@ -21,12 +21,14 @@ _BEFORE_FAILBACK = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.CL
 class PlayedFailure(Struct, frozen=True):
     """A failure, and its run until the VMs have been recovered as far as they can be without a repair.
 
-    ``repaired`` continues that run until the second copy is current again. The VMs have not been moved back.
+    ``repaired`` continues that run until the second copy is current again. The VMs have not been moved back, which
+    the ``failback`` does.
     """
 
     effect: Effect
     recovered: Timeline
     repaired: Timeline | None = None
+    failback: ActionResult | None = None
 
 
 def play_server_failure(variant: Assessment) -> PlayedFailure | None:
@@ -62,7 +64,11 @@ def play_site_loss(variant: Assessment) -> PlayedFailure | None:
     if not shows_site_return(variant):
         return PlayedFailure(effect, recovered)
     simulation.play(Action(kind=ActionKind.REPAIR, target=effect.event))
-    return PlayedFailure(effect, recovered, _with_replication_restored(simulation))
+    repaired = _with_replication_restored(simulation)
+    if variant.design.replica is not None:  # the way back is a planned failover, whose result the assessment has
+        return PlayedFailure(effect, recovered, repaired)
+    (failback,) = simulation.play(Action(kind=ActionKind.FAILBACK))
+    return PlayedFailure(effect, recovered, repaired, failback)
 
 
 def _with_replication_restored(simulation: Simulation) -> Timeline:

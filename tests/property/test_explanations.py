@@ -97,6 +97,8 @@ def check_site_loss(variant, loss):
     if loss.repaired is not None:
         end = loss.repaired.end
         assert all(node.condition == "up" for node in end.nodes)
+        if loss.failback is not None and loss.failback.moved and not loss.failback.stayed:
+            assert loss.failback.lost_us == 0
         assert end.replica is None or not end.replica.unreversed
 
 

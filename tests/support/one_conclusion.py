@@ -57,6 +57,8 @@ _OTHER_QUANTITIES = (
     r"(runs? again|without a restart) after T( to T)?|T, plus T for each wave",
     # A service that protects itself
     r"takes? over (\w+ )?(after|in about) T(, and up to T of data is lost)?",
+    # The way back after a lost site, which moves the volumes too
+    r"The failback pauses a VM for up to T",
     # How a move's time adds up
     r"^(T ?)+$|The whole move T|running for T|whole switch takes T|consecutive live migrations, about T",
     # Backup

@@ -80,7 +80,7 @@ def _backup_tiers_note(design: Design, overall: RequirementRow, rows: Sequence[R
     others = [row for row in rows if covered and row.tier not in covered]
     if lost := tuple(tier_title(row.tier or "") for row in others if row.is_total_loss):
         return msg("all data of {tiers} is lost", tiers=lost)
-    if not others:
+    if not others or overall.kind.startswith(Means.OUTAGE.name):  # an outage's own detail counts them
         return None
     tiers = tuple(tier_title(row.tier or "") for row in others)
     count = len(vms_of_tiers(design, [row.tier or "" for row in others]))

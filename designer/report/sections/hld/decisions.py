@@ -184,8 +184,11 @@ def _server_count(design: Design) -> Message:
 
 
 def _server_need(chosen: Assessment) -> Message | None:
+    """A restart on site calls for a second server, so it explains no larger number."""
     design = chosen.design
     if not design.requires_restart_on_site or not _is_met(chosen, RowId.SERVER) or design.is_single_site:
+        return None
+    if max(counts_of(design)) > 2:
         return None
     need = SiteText(
         msg("a failed server's VMs must stay at their site"), msg("a failed server's VMs must stay in their rack")

@@ -27,7 +27,7 @@ def decisions_section(evidence: Evidence, *, with_own: bool) -> Section | None:
     columns = _COLUMNS if any(ground.instead_of for ground in grounds) else _COLUMNS[:2]
     rows = [row for decision in ours for row in _our_rows(decision, columns)]
     rows += [_own_row(entry, columns) for entry in own]
-    return Section(msg("Design decisions"), tuple(rows), name="decisions")
+    return Section(msg("Design decisions"), tuple(rows), name="decisions", whole=True)
 
 
 def _our_rows(decision: DesignDecision, columns: tuple[Column, ...]) -> Iterator[Paragraph]:

@@ -8,6 +8,7 @@ from designer.analysis.lookups import cluster_sites
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
+from designer.assessment.mechanisms import SiteQuorum, site_quorum
 from designer.assessment.recovery import LostData, Means, Recovery
 from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.requirement_table.failure_rows import site_loss_row
@@ -15,11 +16,13 @@ from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.worst_case_texts import event_name, lost_site_name
 from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences, with_full_stop
+from designer.base.units import US_PER_S, duration_text
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.legibility import PAPER_TEXT, SIMPLE_TEXT, fitting_scale, least_text_in
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.overlay import condition_in
 from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.timeline import ActionResult
 from designer.film.walkthrough import PlayedFailure, play_server_failure, play_site_loss
 from designer.model.design import Design
 from designer.report.chapter import Chapter
@@ -94,7 +97,10 @@ def _server_fails(variant: AnalysedDesign, failure: PlayedFailure) -> Section:
 def _site_is_lost(variant: AnalysedDesign, loss: PlayedFailure) -> Section:
     assessment, run = variant.assessment, loss.recovered
     site = lost_site_name(variant.design, loss.effect)
-    picture = _picture(variant, run.end, msg("After the loss of {site}", site=site), run.planned_off)
+    caption = msg("After the loss of {site}", site=site)
+    if site_quorum(assessment, loss.effect) is SiteQuorum.WITH_WITNESS and not run.end.quorum.witness_votes:
+        caption = msg("After the loss of {site}, when the cluster has recounted its votes", site=site)
+    picture = _picture(variant, run.end, caption, run.planned_off)
     result = sentences(
         _result(assessment, loss.effect, RowId.SITE),
         restored_tiers_text(assessment) if loss.effect.backup_off_count else None,
@@ -129,8 +135,21 @@ def _site_returns(variant: AnalysedDesign, loss: PlayedFailure) -> Iterator[Sect
     picture = _picture(variant, loss.repaired.end, msg("After the repair of {site}, before the failback", site=site))
     # The passage had this name in the chapter on failures, and projects store it.
     failback = Paragraph(writer_of(design).failback_after_loss(variant.assessment), name=full_name("outages/failback"))
-    blocks = (failback, *_moment(None, picture, as_sentence(migration_headline(variant))))
+    blocks = (failback, *_moment(None, picture, _failback_result(variant, loss.failback)))
     yield Section(capitalised(msg("{site} returns", site=site)), blocks, name="site-returns")
+
+
+def _failback_result(variant: AnalysedDesign, failback: ActionResult | None) -> Message | None:
+    """The volumes return with the VMs, which can pause these for longer than a live migration does."""
+    if failback is None:
+        return as_sentence(migration_headline(variant))
+    is_live = failback.moved and not (failback.stayed or failback.restarted or failback.unconverged)
+    if not is_live:
+        return None
+    pause_us = max(failback.protected_outage_us, failback.io_pause_us)
+    if pause_us < US_PER_S:
+        return msg("The failback pauses each VM for under a second.")
+    return msg("The failback pauses a VM for up to {time}.", time=duration_text(pause_us))
 
 
 def _recovery(variant: Assessment, failure: Effect, row_id: RowId) -> Recovery | None:

@@ -21,7 +21,9 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
         return Section(msg("Current state"), tuple(blocks)) if blocks else None
     rows: list[tuple[Cell, Message]] = []
     if inventory and estate and estate.source != HYPER_V:
-        text = msg("The VMs must be converted to Hyper-V when they move. A conversion tool has yet to be chosen.")
+        text = msg(
+            "VMs that do not run on Hyper-V today must be converted when they move. A conversion tool has yet to be chosen."
+        )
         rows.append((Cell(msg("Conversion"), strong=True), text))
     for rule in MOVE_RULES:
         rows += [(Cell(rule.title, strong=True), finding.message) for finding in rule.findings(design)]

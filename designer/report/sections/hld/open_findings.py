@@ -19,6 +19,7 @@ from designer.report.single_rows import ended
 from designer.report.terms import date_text
 
 _Row = tuple[Cell, Text]
+_NAME_SERVICES_RULE = "CL19"
 _QUOTING_RULES = frozenset({"ME02", "ST15", "ST59", "BK06", "MG05"})
 """Their figure is also that of a row for which nobody has set a target."""
 
@@ -72,6 +73,12 @@ def _explanation(design: Design, finding: Finding, requirements: RequirementTabl
     if finding.severity is Severity.ERROR:
         # An error has no row of its own where a missed requirement stands for it.
         return finding.message if requirements.of(f"error-{finding.rule}") else None
+
+    if finding.rule == _NAME_SERVICES_RULE and not design.is_in_service:
+        return msg(
+            "If the cluster stops, so do these services, and its repair needs them. The prerequisites therefore ask "
+            "for a domain controller with DNS outside the cluster."
+        )
 
     rows = requirements.of(row_judging(design, finding) or "")
     if any(row.result == NOT_ASSESSED for row in rows):

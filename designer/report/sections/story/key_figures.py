@@ -95,6 +95,8 @@ def downtime_figure(chosen: Assessment) -> HeadlineFigure | None:
         return HeadlineFigure(capitalised(stop_text(design, figures.stopped_without_quorum)), condition)
     if recovery.time_s == inf:
         return HeadlineFigure(capitalised(means_cell(recovery)), condition)
+    if figures.is_of_storage:
+        return HeadlineFigure(capitalised(figures.downtime), msg("of downtime if a site or its storage is lost"))
     return HeadlineFigure(capitalised(figures.downtime), worded_for(_OF_DOWNTIME[main_row_id(design)], design))
 
 
@@ -124,10 +126,12 @@ def scope_text(chosen: Assessment, *, with_means: bool = True) -> Message | None
     if figures.recovery is not None:
         if figures.tiers:
             texts.append(msg("The figures are for {tiers}.", tiers=tuple(map(tier_text, figures.tiers))))
+        # A card that gives a time names the storage itself.
+        is_untimed_storage_loss = figures.is_of_storage and figures.recovery.time_s == inf
         texts += [
             _leading_tier_text(chosen, figures),
             _means_text(figures, figures.recovery, with_means=with_means),
-            worst_event_sentence(figures.title) if figures.is_of_storage and figures.title else None,
+            worst_event_sentence(figures.title) if figures.title and is_untimed_storage_loss else None,
             *(sentence_of(other.note) for other in figures.others),
             *_exceptions(chosen, figures.recovery),
         ]

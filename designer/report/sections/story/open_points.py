@@ -117,8 +117,13 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
                 yield maintenance_drawback(chosen.design)
             case RowId.PATCHING, "unprotected":
                 yield lone_replicators_text(chosen.design, chosen.singles.of())
-    if count := sum(row.kind == "accepted" for row in rows):
-        yield msg_n("{n} design error has been accepted.", "{n} design errors have been accepted.", count)
+    if titles := tuple(msg("“{title}”", title=row.subject) for row in rows if row.kind == "accepted"):
+        yield msg_n(
+            "The chapter on the design explains why the finding {titles} is accepted.",
+            "The chapter on the design explains why the findings {titles} are accepted.",
+            len(titles),
+            titles=titles,
+        )
 
 
 def _lines(point: OpenPoint, table: RequirementTable) -> tuple[PointLine, ...]:

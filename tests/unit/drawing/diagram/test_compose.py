@@ -410,7 +410,7 @@ def test_a_vote_that_dynamic_quorum_leaves_out_is_shown():
     """From 2012 R2 on of the four votes of a 2+2 three are in force (S46): the card of the fourth node says so."""
     static, dynamic = (words_of(drawn(build(Blueprint(2, 2, era=era)))) for era in (Era.W2008R2SP1, Era.W2012R2))
 
-    assert (static.count("no vote now"), dynamic.count("current vote 0")) == (0, 1)
+    assert (static.count("no vote now"), dynamic.count("no vote now")) == (0, 1)
     assert static.count("2 nodes · 2 votes") == 2
     assert {"2 nodes · 2 votes", "2 nodes · 1 vote"} <= set(dynamic)
 
