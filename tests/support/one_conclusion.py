@@ -8,7 +8,9 @@ statement names. A figure of some other quantity, such as a backup's window, mus
 import re
 
 from designer.assessment.conclusion import has_unsupported_nodes
+from designer.assessment.effects import FailureKind
 from designer.assessment.main_failures import presented_failure
+from designer.assessment.requirement_table.failure_rows import site_loss_row
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.witness_question import depends_on_answer
 from designer.comparison.ranking.order import can_be_ranked
@@ -45,6 +47,16 @@ _SUBJECTS = (
     (RowId.AVAILABILITY, r"^availability"),
 )
 """The words that name a subject. The first that a statement has is what it is about."""
+
+_SUBJECT_BY_PLACE = {
+    "how-it-works/server-fails/result": RowId.SERVER,
+    "how-it-works/site-is-lost/result": RowId.SITE,
+    "how-it-works/server-fails/picture (diagram)": RowId.SERVER,
+    "how-it-works/site-is-lost/picture (diagram)": RowId.SITE,
+    "outages/patching": RowId.PATCHING,
+    **{f"outages/result-{row_id}": row_id for row_id in RowId},
+}
+"""The passages that are about one subject, which their heading or label names."""
 
 _OTHER_QUANTITIES = (
     # Replication and links
@@ -147,6 +159,8 @@ def _figures_are_the_tables(facts):
             allowed = {value for row in rows for value in _figures_of(row)[quantity]}
             if "(film)" in statement.place and statement.place.startswith("failure"):
                 allowed.update(_figures_of_other_site(facts, quantity))
+            if statement.place.startswith("how-it-works/site-is-lost/"):
+                allowed.update(_figures_of_each_site(facts, quantity))
             if figure not in allowed:
                 yield f"{quantity} {figure!r} is not that of {subject}, {sorted(allowed)}: {statement}"
 
@@ -161,7 +175,17 @@ def _figures_of_other_site(facts, quantity):
         yield plain(estimate_text(effect.restart_s if quantity == "time" else effect.rpo_s))
 
 
+def _figures_of_each_site(facts, quantity):
+    """How it works gives the loss of each site, and the tiers that rely on backup. The row has only the worst."""
+    variant = facts.variants[facts.chosen]
+    rows = [site_loss_row(variant.design, loss) for loss in variant.singles.of(FailureKind.SITE)]
+    for row in (*rows, *facts.table.of(RowId.SITE)):
+        yield from _figures_of(row)[quantity]
+
+
 def _subject_of(facts, statement):
+    if statement.place in _SUBJECT_BY_PLACE:
+        return _SUBJECT_BY_PLACE[statement.place]
     is_cell = bool(statement.column)
     for words in (statement.row, statement.text) if is_cell else (statement.text, statement.row):
         for subject, pattern in _SUBJECTS:
@@ -434,6 +458,9 @@ def _requirements_are_printed_whole(facts):
     cells = {(cell.row, cell.column): cell for cell in facts.at(DOCUMENT, "registers/targets")}
     for row in facts.table.rows:
         title = plain(row.title)
+        if row.is_plain_result:
+            yield from _result_without_target_is_told(facts, row, is_requirement=(title, "Result") in cells)
+            continue
         status = row.status or ""
         if status == "missed" and (row.is_finding or row.is_total_loss):  # neither is a target
             status = "error" if row.is_finding else "total data loss"
@@ -445,6 +472,19 @@ def _requirements_are_printed_whole(facts):
                 is_right = cell.status == row.status and cell.text in {text, f"{text} {plain(row.action)}"}
             if not is_right:
                 yield f"{title}, {column} is {text!r}: {cell}"
+
+
+def _result_without_target_is_told(facts, row, *, is_requirement):
+    """It stands in the chapter on failures or on live migration, and not among the requirements."""
+    if is_requirement:
+        yield f"{plain(row.title)} has no target, but is among the requirements"
+    place = {RowId.PATCHING: "outages/patching", RowId.SITE_SWITCH: "migration/conclusion"}.get(row.id)
+    place = "outages/failures" if row.figures else place or f"outages/result-{row.id}"
+    text = " ".join(statement.text for statement in facts.at(DOCUMENT, place)).lower()
+    is_quoted = bool(text) if row.figures or row.id == RowId.SITE_SWITCH else plain(row.whole_result).lower() in text
+    has_result = plain(row.result) not in {"not assessed", "does not apply", "not possible", "cannot work"}
+    if has_result and not is_quoted:
+        yield f"{place} does not tell of {plain(row.title)}: {plain(row.whole_result)}"
 
 
 def _json_quotes_the_tables(facts):
@@ -527,7 +567,7 @@ def _decision_matches(facts):
         requests = [statement.text for statement in facts.at(output, place) if statement.text.startswith("Approve")]
         if {"open points" in request for request in requests} != {has_open_points}:
             yield f"{place} asks {requests}"
-        if not has_open_points and {"assumptions" in request for request in requests} != {has_assumptions}:
+        if not has_open_points and {"questions" in request for request in requests} != {has_assumptions}:
             yield f"{place} asks {requests}"
 
 

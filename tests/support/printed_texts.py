@@ -191,6 +191,9 @@ def _block_statements(block, place):
             yield from _table_statements(Table("", row.columns, (row.cells,)), place)
         case KeyFigures():
             yield from (Statement(DOCUMENT, place, f"{plain(item.value)} {plain(item.label)}") for item in block.items)
+        case Facts() if block.caption or place.startswith("summary/"):  # it stands for a table of one row
+            titles, values = zip(*block.items, strict=True)
+            yield from _table_statements(Table(block.caption, (), (values,)), place, header=titles)
         case Facts():
             yield from _table_statements(Table(block.caption, (), block.items), place, header=("", ""))
         case Table():

@@ -24,6 +24,7 @@ from designer.drawing.overlays.overlay import condition_in
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import ActionResult
 from designer.film.walkthrough import PlayedFailure, play_server_failure, play_site_loss
+from designer.infrastructure.backup.restore import estimate_text
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Figure, Paragraph, Section
@@ -175,20 +176,30 @@ def _result(variant: Assessment, failure: Effect, row_id: RowId) -> Message | No
     left_out = msg_n(
         "{n} VM has no replica, and stays off.", "{n} VMs have no replica, and stay off.", unprotected_count
     )
-    return sentences(outcome, no_loss, left_out if unprotected_count else None)
+    others = None
+    if recovery.others_manual_s:
+        time = estimate_text(recovery.others_manual_s)
+        others = msg("The remaining VMs stop too, and an administrator restarts them in {time}.", time=time)
+    return sentences(outcome, no_loss, others, left_out if unprotected_count else None)
 
 
-def _moment(explanation: Message | None, picture: Figure, result: Message | None) -> tuple[Block, ...]:
+def _moment(explanation: Message | None, picture: Figure | None, result: Message | None) -> tuple[Block, ...]:
     blocks: list[Block] = [Paragraph(explanation, name="explanation")] if explanation else []
     if result:
         blocks.append(Paragraph(result, label=with_full_stop(msg("Result")), name="result"))
-    return *blocks, picture
+    return (*blocks, picture) if picture else tuple(blocks)
 
 
 def _picture(
     variant: AnalysedDesign, state: ClusterState, caption: Message, planned_off: frozenset[str] = frozenset()
-) -> Figure:
-    """Draw the design in this state, with text that is legible on paper."""
+) -> Figure | None:
+    """Draw the design in this state, with text that is legible on paper.
+
+    A run takes the replicas to be current. Where the link cannot keep them so, a picture of their failover would
+    understate the lost data, and there is none.
+    """
+    if state.replica is not None and state.replica.unreversed and judged_table(variant.assessment).limited_failover:
+        return None
     design, lettering = variant.design, variant.lettering
     condition = condition_in(design, state, planned_off=planned_off)
     options = PictureOptions(legend=False, notes=False)

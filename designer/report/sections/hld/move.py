@@ -22,7 +22,8 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
     rows: list[tuple[Cell, Message]] = []
     if inventory and estate and estate.source != HYPER_V:
         text = msg(
-            "VMs that do not run on Hyper-V today must be converted when they move. A conversion tool has yet to be chosen."
+            "VMs that do not run on Hyper-V today must be converted when they move. A conversion tool has yet to be "
+            "chosen."
         )
         rows.append((Cell(msg("Conversion"), strong=True), text))
     for rule in MOVE_RULES:
