@@ -109,5 +109,5 @@ def test_before_the_first_action_it_agrees_with_design(name):
             loses_data,
         ), loss
     for kind, card in zip(KINDS, outlook_cards(design, outlook, outlook), strict=True):
-        in_design = failure_answer(design, kind, single_effects(design).worst_case(kind))
+        in_design = failure_answer(design, kind, single_effects(design).worst_on_card(kind))
         assert (card.text, card.tone) == (in_design.text, in_design.tone)

@@ -1,6 +1,6 @@
 """A design with one field of all its elements set to something else, to see what rests on that field."""
 
-from designer.model.array import DiskType
+from designer.model.array import DiskType, DriveKind
 from designer.model.design import COLLECTIONS, Design
 from designer.model.link import PortUse
 from designer.model.node import CpuVendor, Edition
@@ -33,6 +33,7 @@ _VALUES: dict[str, object] = {
     "virtual_switch": "Other",
     "processor_compatibility": True,
     "model": "Other",
+    "drive_kind": DriveKind.HARD_DISKS,
     "usable_gib": 1,
     "planned_gib": 1,
     "storage_processors": 1,

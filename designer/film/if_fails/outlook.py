@@ -7,6 +7,7 @@ no failure of a node did before.
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from copy import replace
 
 from msgspec import Struct
 
@@ -55,10 +56,14 @@ class Outlook(Struct, frozen=True):
         return max(of_kind, key=lambda result: result.gravity, default=None)
 
     def on_card(self, kind: FailureKind) -> TrialResult | None:
-        """Return the effect that the card of this kind shows. No failure that the card stands for is graver."""
+        """Return the effect that the card of this kind shows. No failure that the card stands for is graver.
+
+        As in Design, a storage path whose failure only redirects the I/O does not displace the links.
+        """
         worst = self.worst(kind)
         others = [result for result in self.effects if result.kind is not kind and _ON_CARD.get(result.kind) is kind]
-        return max(filter(None, (worst, *others)), key=lambda result: result.gravity, default=None)
+        shown = filter(None, (worst, *others))
+        return max(shown, key=lambda result: replace(result, redirects_io=False).gravity, default=None)
 
 
 class Lookout:

@@ -46,7 +46,7 @@ _MISSED_TARGETS = frozenset({Rejection.COMPONENT_TARGET, Rejection.SITE_TARGET, 
 BY_COST = frozenset({Rejection.COST, Rejection.WORSE_OUTCOME, Rejection.MORE_SERVERS})
 
 
-class Ground(Struct, frozen=True):
+class DecisionGround(Struct, frozen=True):
     """A reason for a choice, with the alternative against which it holds, if any."""
 
     reason: Message
@@ -63,7 +63,7 @@ class DesignDecision(Struct, frozen=True):
 
     key: str
     choice: Message
-    grounds: tuple[Ground, ...]
+    grounds: tuple[DecisionGround, ...]
 
 
 def evaluated_alternatives(evidence: Evidence) -> list[Alternative]:
@@ -102,8 +102,10 @@ def _decision(key: str, choice: Message, need: Message | None, rivals: Sequence[
     named = sorted(evaluated, key=lambda rival: (not rival.design_id, abs(rival.extra_percent or 0)))
     named = named[:_MOST_ALTERNATIVES]
     if not named:
-        return None if need is None else DesignDecision(key, choice, (Ground(need),))
-    return DesignDecision(key, choice, tuple(Ground(_reason_against(rival), with_drawback(rival)) for rival in named))
+        return None if need is None else DesignDecision(key, choice, (DecisionGround(need),))
+    return DesignDecision(
+        key, choice, tuple(DecisionGround(_reason_against(rival), with_drawback(rival)) for rival in named)
+    )
 
 
 def _reason_against(rival: Alternative) -> Message:
@@ -205,7 +207,7 @@ def _size_decision(chosen: Assessment) -> DesignDecision | None:
     reason = msg("The servers that remain after a failure must have room for the VMs, with the planned reserve.")
     smaller_mib = memory_without_local_restart_mib(design)
     if smaller_mib is None:
-        return DesignDecision("size", choice, (Ground(reason),))
+        return DesignDecision("size", choice, (DecisionGround(reason),))
     instead_of = SiteText(
         msg(
             "{memory}, with which a failed server's VMs could not all stay at their site",
@@ -216,7 +218,7 @@ def _size_decision(chosen: Assessment) -> DesignDecision | None:
             memory=memory_text(smaller_mib),
         ),
     )
-    return DesignDecision("size", choice, (Ground(reason, worded_for(instead_of, design)),))
+    return DesignDecision("size", choice, (DecisionGround(reason, worded_for(instead_of, design)),))
 
 
 def _witness(design: Design) -> Message | None:
@@ -249,4 +251,4 @@ def _circuits_decision(chosen: Assessment) -> DesignDecision | None:
     is_need_of_ip_links = design.replica is not None or steady_traffic(design, chosen.demand).route is not None
     if not rates or need is None or not is_need_of_ip_links or not _is_met(chosen, RowId.BANDWIDTH):
         return None
-    return DesignDecision("circuits", msg("Links of {rates}", rates=rates), (Ground(need),))
+    return DesignDecision("circuits", msg("Links of {rates}", rates=rates), (DecisionGround(need),))
