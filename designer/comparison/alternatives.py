@@ -17,6 +17,7 @@ from designer.comparison.proposal.considered import products_in, rejection_of
 from designer.comparison.proposal.considered_texts import option_name, options_beside_variants
 from designer.comparison.proposal.start import counts_of, product_of
 from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked
+from designer.infrastructure.topology.iscsi import storage_network_name
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption, Rejection
@@ -60,6 +61,8 @@ def alternatives_to(chosen: Assessment, variants: Sequence[Assessment], project:
 
 def _of_variant(rival: Assessment, chosen: Assessment) -> Alternative:
     topic = _topic(chosen.design, product_of(rival.design), counts_of(rival.design))
+    if topic is None and storage_network_name(rival.design) != storage_network_name(chosen.design):
+        topic = DecisionTopic.STORAGE
     if topic is None and witness_place(rival.design) is not witness_place(chosen.design):
         topic = DecisionTopic.WITNESS
     # Of two equal variants, the first in the list wins.

@@ -212,7 +212,7 @@ def _of_workload(design: Design) -> Iterator[Assumption]:
     is_replicated = not design.is_single_site and copies_any_data(design)
     if is_replicated and are_writes_mostly_assumed(design):
         rate = msg("{rate} on average", rate=throughput_text(write_load(design).whole.average_mib_s))
-        statement = sentences(sentence_of(rate), msg("This sets the bandwidth between the sites."))
+        statement = sentences(sentence_of(rate), msg("Replication must carry this."))
         yield Assumption(facts.WRITE_RATE, msg("How much the VMs write"), rate, statement, WRITES)
     if design.cluster.requirements.backup is None and not _is_confirmed(design, facts.NO_BACKUP):
         statement = msg("Yes, so it is out of scope. Only a backup helps against ransomware.")

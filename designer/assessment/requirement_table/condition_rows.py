@@ -199,3 +199,8 @@ def _wrong_enabler(variant: Assessment, row: RequirementRow) -> RequirementRow:
         status=Status.MISSED,
         action=actions.order_product(fitting),
     )
+
+
+def is_about_enabler_name(row: RequirementRow) -> bool:
+    """Whether the row is the error that the design names a Cluster Enabler for other arrays."""
+    return row.id.removeprefix("error-") in _WRONG_ENABLER_RULES

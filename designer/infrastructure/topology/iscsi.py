@@ -18,3 +18,8 @@ def target_switch(design: Design, array_id: str, fabric: int) -> str | None:
 def target_networks(design: Design, array_id: str) -> tuple[Network, ...]:
     """Return the networks on which the array has a port. Its host ports are dealt round the fabrics."""
     return iscsi_networks(design)[: design.array(array_id).host_ports]
+
+
+def storage_network_name(design: Design) -> str:
+    """Name the kind of network over which the nodes reach their arrays."""
+    return "iSCSI" if iscsi_networks(design) else "Fibre Channel"

@@ -240,8 +240,9 @@ def test_a_waived_finding_moves_to_the_accepted_ones() -> None:
 
     document = assemble(evidence_of(waived), Profile.HLD, "", also=(Chapter.FINDINGS,))
 
-    accepted = [[row[0], *row[2:]] for row in rows(tables(document)["Accepted findings"])]
-    assert accepted == [[rule, printed, "known", "A. Novák", "31\u00a0December 2012"]]
+    (facts,) = (block for block in blocks(document) if isinstance(block, Facts) and "Accepted" in shown(block.caption))
+    first, _, *others = (shown(value.text) for _, value in facts.items)
+    assert [first, *others] == [rule, printed, "known", "A. Novák", "31\u00a0December 2012"]
     assert rule not in {row[0] for row in rows(tables(document)["Open findings"])}
 
 
@@ -278,7 +279,7 @@ def test_acceptances_stand_as_on_the_day_that_the_cover_names(date: str, *, is_a
 def test_registers_show_only_the_columns_somebody_filled() -> None:
     entry = RegisterEntry(id="r-1", kind=RegisterKind.RISK, text="Dark fibre is cut", owner="NOC")
 
-    document = assemble(small(registers=(entry,)), Profile.HLD, "")
+    document = assemble(small(registers=(entry, entry.evolve(id="r-2"))), Profile.HLD, "")
 
     heads = [
         [shown(column.title) for column in block.columns] for block in blocks(document) if isinstance(block, Table)

@@ -24,12 +24,14 @@ from designer.base.texts import (
     msg_n,
     sentence_of,
     sentences,
+    with_aside,
 )
 from designer.base.units import memory_text, percent_text
 from designer.comparison.alternatives import Alternative, DecisionTopic, alternatives_to
 from designer.comparison.proposal.products import has_own_disks, storage_of
 from designer.comparison.proposal.start import counts_of, product_of
 from designer.infrastructure.storage.racks import SiteText, worded_for
+from designer.infrastructure.topology.iscsi import storage_network_name
 from designer.model.design import Design
 from designer.model.project_data.considered import Rejection
 from designer.model.requirements import AcceptedStorage
@@ -170,7 +172,8 @@ def _storage(design: Design) -> Message | None:
     if product is None:
         return None
     if design.is_stretched:
-        return capitalised(as_message(writer_of(design).product_names(design) or product.name))
+        names = capitalised(as_message(writer_of(design).product_names(design) or product.name))
+        return with_aside(names, storage_network_name(design)) if design.arrays else names
     if storage_of(product) is AcceptedStorage.S2D or has_own_disks(product, max(counts_of(design))):
         return msg("Storage on the servers' own drives")
     return msg("Storage on arrays") if storage_of(product) is AcceptedStorage.ARRAYS else None

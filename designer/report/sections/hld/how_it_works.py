@@ -150,7 +150,10 @@ def _failback_result(variant: AnalysedDesign, failback: ActionResult | None) -> 
     pause_us = max(failback.protected_outage_us, failback.io_pause_us)
     if pause_us < US_PER_S:
         return msg("The failback pauses each VM for under a second.")
-    return msg("The failback pauses a VM for up to {time}.", time=duration_text(pause_us))
+    pause = msg("The failback pauses a VM for up to {time}.", time=duration_text(pause_us))
+    if pause_us <= failback.live_pause_us:
+        return pause
+    return sentences(pause, msg("That is longer than a live migration, because the storage changes site too."))
 
 
 def _recovery(variant: Assessment, failure: Effect, row_id: RowId) -> Recovery | None:

@@ -11,6 +11,7 @@ from msgspec import Struct
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import maintenance_drawback
 from designer.assessment.requirement_table import actions
+from designer.assessment.requirement_table.condition_rows import is_about_enabler_name
 from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status, gravity_of
 from designer.assessment.requirement_table.table import OpenPoint, RequirementTable
 from designer.assessment.stopped_replication import lone_replicators_text
@@ -117,7 +118,9 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
                 yield maintenance_drawback(chosen.design)
             case RowId.PATCHING, "unprotected":
                 yield lone_replicators_text(chosen.design, chosen.singles.of())
-    if titles := tuple(msg("“{title}”", title=row.subject) for row in rows if row.kind == "accepted"):
+    # The document describes the Cluster Enabler that fits the arrays, so another name in the design is no risk.
+    accepted = [row for row in rows if row.kind == "accepted" and not is_about_enabler_name(row)]
+    if titles := tuple(msg("“{title}”", title=row.subject) for row in accepted):
         yield msg_n(
             "The chapter on the design explains why the finding {titles} is accepted.",
             "The chapter on the design explains why the findings {titles} are accepted.",

@@ -17,6 +17,7 @@ from designer.infrastructure.storage.kinds.pool import CampusPool
 from designer.infrastructure.storage.kinds.storage_replica import StorageReplica
 from designer.infrastructure.storage.kinds.stretched_pools import StretchedPools
 from designer.infrastructure.storage.racks import SiteText, spans_racks, worded_for
+from designer.infrastructure.topology.iscsi import storage_network_name
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
 from designer.model.policy import FailureCase, QuorumMode
@@ -41,9 +42,13 @@ def option_text(design: Design) -> Message | None:
         return sentences(introduction, msg("The data is on the servers' own drives."))
     if storage_of(product) is AcceptedStorage.ANY:
         return introduction
-    return sentences(
-        introduction, msg_n("The data is on a storage array.", "The data is on storage arrays.", len(design.arrays))
+    on_arrays = msg_n(
+        "The data is on a storage array, which the servers reach over {network}.",
+        "The data is on storage arrays, which the servers reach over {network}.",
+        len(design.arrays),
+        network=storage_network_name(design),
     )
+    return sentences(introduction, on_arrays)
 
 
 def _copying_text(design: Design) -> Message | None:
