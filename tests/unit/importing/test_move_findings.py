@@ -176,7 +176,7 @@ def test_import_and_update(tmp_path):
     with ZipFile(tmp_path / "a.docx") as document:
         text = document.read("word/document.xml").decode()
     assert all(
-        part in text for part in ("are converted as they move", "shared disk is attached", "does not list Windows")
+        part in text for part in ("be converted when they move", "shared disk is attached", "does not list Windows")
     )
 
     inventory.write_bytes(export("poweredOff", shop_vlan=77))

@@ -252,6 +252,8 @@ def _circuits_decision(chosen: Assessment) -> DesignDecision | None:
     rates, need = link_rates(design), bandwidth_need_text(design)
     # Where the storage has links of its own and the LAN sets no need, their speed is that of the arrays' ports.
     is_need_of_ip_links = design.replica is not None or steady_traffic(design, chosen.demand).route is not None
+    if all(link.owned for link in design.network_links):
+        return None
     if not rates or need is None or not is_need_of_ip_links or not _is_met(chosen, RowId.BANDWIDTH):
         return None
     return DesignDecision("circuits", msg("Links of {rates}", rates=rates), (DecisionGround(need),))

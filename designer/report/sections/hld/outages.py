@@ -23,6 +23,7 @@ from designer.assessment.requirement_table.table import RequirementTable
 from designer.assessment.risk_texts import backup_sentence, line_explanation, second_failure_explanation, what_happens
 from designer.assessment.risks import campus_loss
 from designer.assessment.stopped_replication import strands_current_copy
+from designer.assessment.targets import tier_text
 from designer.assessment.worst_case import WorstCase, worst_case
 from designer.assessment.worst_case_texts import event_name, worst_event_sentence
 from designer.base.texts import Message, msg, msg_in, sentences, with_label
@@ -39,6 +40,7 @@ from designer.report.sections.hld.planned_work import planned_work
 from designer.report.sections.story.risks import leading_risks
 
 _SITE_THEN_SERVER = ((PartClass.SITE,), (PartClass.SERVER,))
+_SERVER_THEN_SITE = ((PartClass.SERVER,), (PartClass.SITE,))
 _WITNESS_THEN_SERVER = ((PartClass.ARBITER,), (PartClass.SERVER,))
 _NAMES: dict[str, Message | SiteText] = {
     RowId.SERVER: msg_in("what fails", "a server"),
@@ -213,7 +215,7 @@ def _main_combinations(evidence: Evidence, combinations: Sequence[FailureClass])
     shown = []
     for failure in combinations:
         is_asked = failure.parts in {_SITE_THEN_SERVER, ((PartClass.ALL_LINKS,),)}
-        is_surprising = failure.parts == _WITNESS_THEN_SERVER and bool(failure.risky)
+        is_surprising = failure.parts in {_SERVER_THEN_SITE, _WITNESS_THEN_SERVER} and bool(failure.risky)
         is_leading = any(effect.event in leading_events for effect in failure.worst.effects)
         lines = failure_lines(variant.design, failure.worst)
         if is_asked or is_surprising or is_leading or any(_loses_covered_data(variant.design, it) for it in lines):
@@ -227,13 +229,23 @@ def _combination_lines(variant: Assessment, table: RequirementTable, failure: Fa
     if failure.parts == _SITE_THEN_SERVER and row and row.figures and effect:
         explanation = second_failure_explanation(design, failure, effect) if row.figures.recovery else _NO_FAILOVER
         if row.figures.recovery:
-            explanation = sentences(explanation, worst_event_sentence(event_name(design, effect)))
+            explanation = sentences(
+                explanation, _spared_tiers(effect), worst_event_sentence(event_name(design, effect))
+            )
         tiers = TierLine(row.figures.tiers, failure.worst).title
         return [_quoting(failure.name, tiers, explanation, row.figures)]
 
     first, *others = failure_lines(design, failure.worst)
     harmed = [line for line in others if _loses_covered_data(design, line) or _keeps_protected_down(design, line)]
     return [_own_line(design, table, failure, line) for line in (first, *harmed)]
+
+
+def _spared_tiers(effect: Effect) -> Message | None:
+    """Name the tiers that run again although others stay off, since the line's figures are those of the worst."""
+    spared = tuple(tier_text(name) for name, own in effect.by_tier if not (own.left_off or own.left_out))
+    if not spared or not effect.protected_off_count:
+        return None
+    return msg("All VMs of {tiers} run again.", tiers=spared)
 
 
 def _keeps_protected_down(design: Design, line: TierLine) -> bool:

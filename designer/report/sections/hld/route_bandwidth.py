@@ -44,7 +44,7 @@ def beyond_steady_traffic(design: Design, need: RouteNeed) -> Iterator[Traffic]:
 
 def _least_rate_basis(need: RouteNeed) -> Message:
     if need.busy_vm is not None:
-        return msg("what {vm} needs to move with a short pause", vm=need.busy_vm)
+        return msg("the rest of the link that {vm} needs to move with a short pause", vm=need.busy_vm)
     if need.slow_node is not None:
         return msg("draining {node} in time for maintenance", node=need.slow_node)
-    return msg("up to the slowest link that is suitable for it")
+    return msg("the rest of the slowest link that suits live migration")

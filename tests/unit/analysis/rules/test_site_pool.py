@@ -81,7 +81,7 @@ def test_the_bill_lists_each_drive_once():
     design = with_nodes(standby_drives(900), 3, drives=6, drive_gib=800)
     titles = " ".join(str(part.title) for part in parts_of(design))
 
-    assert re.findall(r"(\d) × (\d+)\sGiB drive", titles) == [("6", "800"), ("2", "900")]
+    assert re.findall(r"(\d) × (\d+)\sGiB SSD", titles) == [("6", "800"), ("2", "900")]
     assert [(lot.count, lot.drive_gib) for lot in drives(design)] == [(18, 800)]
     assert [part.kind for part in own_disk_parts(design)] == ["own-disks/500"]
     assert "Datacenter" in titles

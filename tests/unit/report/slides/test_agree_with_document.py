@@ -161,7 +161,7 @@ def test_the_sample_has_the_eight_slides_with_its_stated_targets():
     slides = slides_of("three-variants")
 
     assert list(slides) == list(SlideTopic)
-    assert slides[SlideTopic.NEED].headline == "10 VMs must survive the loss of a site"
+    assert slides[SlideTopic.NEED].headline == "10\u00a0VMs must survive the loss of a site"
     assert body(slides[SlideTopic.NEED]).startswith("15 min to restart automatically No data may be lost 20 % growth")
     assert slides[SlideTopic.FAILURE].headline.endswith("is automatic, and takes 2.7\u00a0min")
 
