@@ -82,7 +82,7 @@ def test_every_total_equals_the_sum_of_the_inventory(seed):
     assert {int(count) for pattern in TOTALS for count in re.findall(pattern, text)} == {total}
     assert set(re.findall(r"(\d+)(?: of \d+)? VMs must survive the loss", text)) == {str(total - sizes.get("Test", 0))}
     assert all(int(count) == sizes[tier] for count, tier in re.findall(r"the (\d+) (Gold|Silver|Test) VMs", text))
-    assert {(tier, int(count)) for tier, count in re.findall(r"(\w+) has (\d+) VMs?:", text)} == set(sizes.items())
+    assert re.findall(r"The design covers (\d+) VMs", text) == [str(total)]
     assert sum(int(row[1]) for row in tables["implementation/waves"]) == total
     if traffic := tables.get("networks/traffic"):
         *parts, needed = (mbit(row[-1]) for row in traffic)

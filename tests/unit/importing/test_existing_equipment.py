@@ -39,7 +39,7 @@ pytestmark = pytest.mark.slow
 HOSTS = """Name,Host,Location,vCPUs,Memory GB,Disk GB
 erp,hv1,Praha,8,32,800
 sql,hv2,Praha,8,32,1000
-web,hv3,Brno,2,8,80
+web,hv3,Brno,2,8,70
 app,hv4,Brno,2,4,60
 """
 NODES = ("p1", "p2", "s1", "s2")

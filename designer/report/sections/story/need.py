@@ -4,7 +4,7 @@ from copy import replace
 
 from designer.assessment.assumed_targets import is_automatic_recovery_assumed
 from designer.assessment.targets import tier_text
-from designer.base.texts import Message, as_message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text
 from designer.infrastructure.storage.racks import SiteText
 from designer.infrastructure.two_clusters.clusters import is_plain_host
@@ -56,13 +56,6 @@ def _required_by_tier(design: Design) -> dict[str, RecoveryTargets]:
     return {name: targets for name in names if (targets := tier_targets(design, tiers[name], case))}
 
 
-def workload_text(design: Design) -> Message:
-    """Count the VMs where a document first speaks of them, and so introduces the abbreviation."""
-    if has_only_vms(design):
-        return msg_n("{n} virtual machine (VM)", "{n} virtual machines (VMs)", len(design.vms))
-    return as_message(role_counts(design.vms, spelled_out=True))
-
-
 def _survival(design: Design) -> Message:
     count, total = count_for_site_loss(design), len(design.vms)
     if 0 < count < total:
@@ -71,7 +64,9 @@ def _survival(design: Design) -> Message:
             msg("{n} of the {total} virtual machines (VMs) must survive the loss of a rack.", n=count, total=total),
         ).in_document(design)
 
-    vms = workload_text(design)
+    vms = role_counts(design.vms, spelled_out=True)
+    if has_only_vms(design):
+        vms = msg_n("{n} virtual machine (VM)", "{n} virtual machines (VMs)", total)
     if not count:
         return msg("{vms} must survive the failure of a server.", vms=vms)
     return SiteText(

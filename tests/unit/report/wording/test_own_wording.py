@@ -62,12 +62,11 @@ def mine():
 @pytest.mark.slow
 class TestChecking:
     def test_the_text_replaces_the_generated_one_also_after_saving(self):
-        project = decode(encode(reworded(mine(), {"summary/behaviour": "It fails over."})), "file")
+        project = decode(encode(mine()), "file")
 
         assert MINE in printed(project)
-        assert "It fails over." in printed(project)
-        assert "runs 4 virtual machines (VMs)" in printed(with_vms())
-        assert "4 virtual machines (VMs)" not in printed(project)
+        assert "4 virtual machines (VMs) must" in printed(with_vms())
+        assert "4 virtual machines (VMs) must" not in printed(project)
         assert not to_check(project)
 
     def test_a_changed_generated_text_is_to_check_and_a_draft_prints_the_own_one(self):

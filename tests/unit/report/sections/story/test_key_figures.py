@@ -130,7 +130,7 @@ def test_each_card_is_a_place_of_its_own_in_the_preview():
 
 
 def test_a_long_summary_loses_its_picture_and_then_takes_a_second_page():
-    long, longer = (pages_of(reworded(PRICED, {"need": "word " * count})) for count in (300, 900))
+    long, longer = (pages_of(reworded(PRICED, {"need": "word " * count})) for count in (200, 900))
 
     assert "Decision requested" in long[2]
     assert "Figure" not in long[2]
@@ -146,12 +146,12 @@ def test_a_picture_with_the_architects_caption_stays():
 
 @pytest.mark.parametrize(("count", "has_picture"), [(10, True), (400, False)])
 def test_word_has_the_same_summary(count, has_picture):
-    data = reworded(PRICED, {"need": "word " * count}).write(Profile.HLD, "docx", lambda _share: None)
+    data = reworded("active-active", {"need": "word " * count}).write(Profile.HLD, "docx", lambda _share: None)
     body = parts_of(data)["word/document.xml"].decode()
 
     summary = body[body.index("We recommend 3") : body.index("Decision requested")]
     assert summary.partition("</w:tbl>")[0].count("<w:tc>") == 3
-    assert "849,700" in summary
+    assert "1,049,200" in summary
     assert ("<w:drawing>" in summary) == has_picture
 
 
