@@ -90,4 +90,6 @@ def test_every_total_equals_the_sum_of_the_inventory(seed):
     own_volumes = [lun for lun in design.luns if not lun.name.startswith("LOG")]
     if not design.replica and (volumes := tables.get("storage/volumes")):
         assert sum(int(row[2]) for row in volumes if row[1] != "log volume") == len(own_volumes)
-    assert ("registers/services" in tables) == any(vm.service_kind for vm in design.vms)
+    assert any(getattr(block, "name", "") == "registers/services" for block in walk(blocks)) == any(
+        vm.service_kind for vm in design.vms
+    )

@@ -1,5 +1,7 @@
 """A ticked scenario in the high-level design and on its slide."""
 
+from itertools import batched
+
 import pytest
 
 from designer.base.texts import ENGLISH
@@ -8,7 +10,7 @@ from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint
 from designer.report import ticked_scenarios
 from designer.report.chapter import Chapter
-from designer.report.content import Figure, Section, Table, texts_in, walk
+from designer.report.content import Facts, Figure, Section, Table, texts_in, walk
 from designer.report.document import DocumentWriter, report
 from designer.report.handover.checklist import checklist
 from designer.report.outline import printed_chapters
@@ -53,7 +55,10 @@ def texts_of(*blocks) -> list[str]:
 
 
 def rows_of(project: Project) -> list[list[str]]:
-    (table,) = (block for block in walk((chapter_of(project),)) if isinstance(block, Table))
+    (table,) = (block for block in walk((chapter_of(project),)) if isinstance(block, Table | Facts))
+    if isinstance(table, Facts):  # a single action, without the values that are only a dash
+        values = dict(batched(texts_of(table)[1:], 2, strict=True))
+        return [[values.get(title, "–") for title in ("Start (h:min)", "Action", "Duration", "Outage", "Data lost")]]
     cells = texts_of(table)[6:-1]
     return [cells[start : start + 5] for start in range(0, len(cells), 5)]
 
