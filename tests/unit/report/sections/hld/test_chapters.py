@@ -83,7 +83,7 @@ def test_the_current_state_sums_the_inventory_and_is_absent_without_one():
     assert "Other or unknown\n2" in text
     assert "All VMs" in text
     assert "All VMs" not in text_of(current_state_section(estate.evolve(systems=(Count(name="Debian", count=4),))))
-    assert "Powered off in the inventory\nCount\n1" in text
+    assert "Powered off in the inventory\n1" in text
     assert current_state_section(None) is None
 
 
