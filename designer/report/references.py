@@ -101,7 +101,7 @@ class _Referrer:
         return tuple(result)
 
     def _with_reference(self, paragraph: Paragraph | Prose, reference: Message) -> Paragraph | Prose:
-        """Put the reference in brackets before the paragraph's last punctuation mark."""
+        """Put the reference in brackets before the last full stop. The architect's own words stay whole before it."""
         render = self._translator.render
         if isinstance(paragraph, Paragraph):
             text = paragraph.text if isinstance(paragraph.text, Message) else as_message(paragraph.text)
@@ -109,10 +109,7 @@ class _Referrer:
                 return replace(paragraph, text=with_full_stop(with_aside(without_full_stop(text), reference)))
             return replace(paragraph, text=with_aside(text, reference))
 
-        *spans, last = paragraph.spans
-        words = last.text if last.code or last.link else last.text.rstrip(".:!?")
-        ending = Span(f" ({render(reference)}){last.text.removeprefix(words)}")
-        return replace(paragraph, spans=(*spans, replace(last, text=words), ending))
+        return replace(paragraph, spans=(*paragraph.spans, Span(f" ({render(reference)})")))
 
 
 def _typed_texts(blocks: tuple[Block, ...]) -> Iterator[str]:

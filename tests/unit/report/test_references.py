@@ -39,7 +39,7 @@ def test_a_figure_of_the_summary_or_without_text_uses_up_no_number():
     summary = Section("Summary", (Paragraph("Text."), FIGURE), chapter=Chapter.SUMMARY)
     later = Section("Two", (Prose((Span("See the rack:"),)), FIGURE))
 
-    assert referred(summary, Section("One", (FIGURE,)), later) == (["See the rack (Figure 1):"], [0, 0, 1])
+    assert referred(summary, Section("One", (FIGURE,)), later) == (["See the rack: (Figure 1)"], [0, 0, 1])
 
 
 def test_a_number_that_the_architect_cites_counts_all_of_its_kind():
