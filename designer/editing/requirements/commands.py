@@ -1,7 +1,7 @@
 """Commands that state a fact. ``revise`` takes it on to the other variants."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from math import fsum
 
@@ -104,26 +104,39 @@ class SetHostNames(BaseCommand, frozen=True):
         return msg("Rename the hosts")
 
     def apply(self, project: Project) -> Project:
-        """Refuse a name that a node of the other site has."""
-        own = self._names(project.design(self.design_id)).items()
-        for design in project.designs:
-            if own & self._names(design).items() and (design.id == self.design_id or follows(design, HOST_NAME)):
-                project = in_design(project, design.id, self._renamed)
+        """Give a node the same name in all these variants. Refuse a name that a node of the other site has."""
+        edited = project.design(self.design_id)
+        own = {node_id: edited.node(node_id).name for node_id in self._node_ids(edited)}
+        sharing = [
+            design
+            for design in (edited, *(other for other in project.designs if other is not edited))
+            if own.items() & HOST_NAME.read(design).items() and (design is edited or follows(design, HOST_NAME))
+        ]
+        elsewhere = {node.id for node in edited.nodes} - own.keys()
+        node_ids = [node_id for design in sharing for node_id in self._node_ids(design) if node_id not in elsewhere]
+        taken = [node.name for design in sharing for node in design.nodes if node.id not in node_ids]
+        names = self._series(node_ids, taken)
+        for design in sharing:
+            own_names = {node.id: names[node.id] for node in design.nodes if node.id in names}
+            project = in_design(project, design.id, partial(_with_host_names, names=own_names))
         return project
 
-    def _names(self, design: Design) -> dict[str, str]:
-        return {node.id: node.name for node in design.nodes if design.site(node.site).role is self.role}
+    def _node_ids(self, design: Design) -> list[str]:
+        return [node.id for node in design.nodes if design.site(node.site).role is self.role]
 
-    def _renamed(self, design: Design) -> Design:
-        names, first = self._names(design), self.first.strip()
+    def _series(self, node_ids: Sequence[str], taken: Sequence[str]) -> dict[str, str]:
+        first = self.first.strip()
         first += "01" if first and not re.search(r"\d(\.|$)", first) and "." not in first else ""
-        taken = [node.name for node in design.nodes if node.id not in names]
         if free_computer_name(first, taken) != first:
             raise refusal("name-taken", msg("A node of the other site is already called {name}.", name=first))
-        for key in names:
-            names[key] = free_computer_name(first, taken)
-            taken.append(names[key])
-        return HOST_NAME.write(design, names)
+        names: dict[str, str] = {}
+        for node_id in dict.fromkeys(node_ids):
+            names[node_id] = free_computer_name(first, [*taken, *names.values()])
+        return names
+
+
+def _with_host_names(design: Design, names: Mapping[str, str]) -> Design:
+    return HOST_NAME.write(design, names)
 
 
 class SetWrites(DesignCommand, frozen=True):

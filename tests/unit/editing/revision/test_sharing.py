@@ -11,6 +11,7 @@ from designer.editing.commands.drawing import SetPlatform
 from designer.editing.commands.elements import AddElement, AddVms, RemoveElements, RenameElement
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.commands.network import SetNetworkLayout, SetSan
+from designer.editing.commands.placement import MoveIntoSite
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddDesign, AddEmptyDesign, DuplicateDesign
@@ -285,3 +286,16 @@ def test_stated_writes_are_every_variants_total_and_can_be_withdrawn():
 def test_bad_value_is_refused_with_its_cause(command, reason):
     with pytest.raises(EditRefused, match=reason):
         revise(start(), command)
+
+
+@pytest.mark.parametrize(
+    "difference",
+    [MoveIntoSite("stretched", ("p1",), "site-s"), RemoveElements("stretched", ("p1",))],
+    ids=["moved", "removed"],
+)
+@pytest.mark.parametrize("renamed_in", ["stretched", "replica"])
+def test_a_host_has_one_name_although_a_variant_has_other_hosts_at_the_site(difference, renamed_in):
+    project = edited(start(), difference, SetHostNames(renamed_in, SiteRole.PRIMARY, "HV01"))
+
+    assert differences(project.designs) == ()
+    assert project.design(renamed_in).nodes_in("site-p")[0].name == "HV01"
