@@ -35,6 +35,7 @@ def test_a_full_summary_fits_one_page_in_czech(proposed, tmp_path):
 
     for expected in ("1 Shrnutí", "orientační rozpočet", "Ransomware", "Požadované rozhodnutí"):
         assert expected in pages[2]
+    assert "vzdálenost mezi lokalitami" in pages[2]  # the questions are asked in their short form
     assert "Kam jdou peníze" in " ".join(pages[3:])
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import docx
 import pytest
 
-from designer.assessment.requirement_table.row import RequirementRow
+from designer.assessment.requirement_table.row import RequirementRow, RowId
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.comparison.compare import compare
@@ -51,7 +51,10 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_compare = [[squeezed(answer.text) + squeezed(answer.note) for answer in row.answers] for row in rows]
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
     assert in_json == in_compare
-    expected = list(map(printed_row, requirements_of(assessment).rows))
+    requirements = requirements_of(assessment).rows
+    expected = [printed_row(row) for row in requirements if not row.is_plain_result and row.kind != "accepted"]
+    expected += [squeezed(row.subject) for row in requirements if row.kind == "accepted"]
+    expected += [squeezed(row.whole_result) for row in requirements if row.id == RowId.PATCHING]
     if len(ids) > 1:
         for row in rows:
             if row.topic in {"node", "site"}:

@@ -140,4 +140,5 @@ def test_the_rto_of_a_site_is_the_same_in_every_output(era, volumes, geocluster)
         for time_s in (rto_s, site_or_storage_s)
     )
     assert f"site failure (worst case) | {of_site}" in " ".join(runbook.split())
-    assert f"{of_either} of downtime if a site is lost" in " ".join(" ".join(pages).split())
+    lost = "a site or its storage" if site_or_storage_s > rto_s else "a site"
+    assert f"{of_either} of downtime if {lost} is lost" in " ".join(" ".join(pages).split())

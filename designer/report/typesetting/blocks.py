@@ -70,6 +70,7 @@ from designer.report.typesetting.page_breaks import (
     TURNED,
     UPRIGHT,
     section_flowables,
+    table_below_heading,
     without_double_breaks,
 )
 from designer.report.typesetting.prose import ProseSetter
@@ -195,6 +196,8 @@ class BlockSetter:
                     flowables.append(CardsFlowable(part, self._setter, self._sheet.room_width))
                 case Paragraph() | Prose(quoted=False) if not chapter_of_text(part.name):
                     flowables.append(self._summary_paragraph(part, looks[part.look]))
+                case Table() | Facts() if flowables[-1].getKeepWithNext():
+                    flowables += table_below_heading(flowables.pop(), self._convert_block(part, 2), self._sheet)
                 case _:
                     flowables += self._convert_block(part, 2)
         return flowables

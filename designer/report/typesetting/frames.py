@@ -100,11 +100,19 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
             rectangle = Rect(self.sheet.side + left, self.sheet.height - y - height, width, height)
             self._add_region(PassageRegion(name, canvas.getPageNumber() - 1, rectangle))
 
+    def _note_rows(self, grid: Grid, canvas: Canvas, y: float) -> None:
+        top = self.sheet.height - y - grid.height
+        for name, offset, height in grid.passage_rows():
+            rectangle = Rect(self.sheet.side, top + offset, self.sheet.room_width, height)
+            self._add_region(PassageRegion(name, canvas.getPageNumber() - 1, rectangle))
+
     def _note_region(self, flowable: Flowable, canvas: Canvas, y: float) -> None:
         """Record where the flowable's passage is on the page. ``y`` is its lower edge, from the foot of the page."""
         if isinstance(flowable, CardsFlowable):
             self._note_cards(flowable, canvas, y)
             return
+        if isinstance(flowable, Grid):
+            self._note_rows(flowable, canvas, y)
         name, sheet = passage_of(flowable), self.sheet
         if not name:
             return

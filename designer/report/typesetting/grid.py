@@ -3,7 +3,7 @@
 ReportLab's own table measures and indexes all remaining rows again for every page and every pass.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from copy import copy, replace
 from dataclasses import dataclass
 from itertools import accumulate
@@ -73,6 +73,8 @@ class GridRow:
     is_header: bool = False
     has_assumed: bool = False
     is_note: bool = False
+    passage: str = ""
+    """Its name, if the row is a passage of its own."""
 
     @cached_property
     def height(self) -> float:
@@ -139,6 +141,14 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
     @property
     def note_row(self) -> GridRow | None:
         return self._rows[-1] if self._rows and self._rows[-1].is_note else None
+
+    def passage_rows(self) -> Iterator[tuple[str, float, float]]:
+        """Yield the name of each row that is a passage, its distance from the top of the grid, and its height."""
+        top = fsum(row.height for row in self._head)
+        for row in self._rows:
+            if row.passage:
+                yield row.passage, top, row.height
+            top += row.height
 
     @property
     def start_height(self) -> float:

@@ -1,14 +1,15 @@
 """Keep the summary on one page without smaller type.
 
 If the page is too short, the paragraphs first move closer together. Then the picture goes; the chapter on the
-architecture has it too. Then the last risks go, if that is enough; the chapter on failures has them. A summary that is
-still too long, such as one with long texts of the architect's, runs on to a second page.
+architecture has it too. Then a table gives way to its short form, and then the last risks go, if that is enough; the
+chapter on failures has them. A summary that is still too long, such as one with long texts of the architect's, runs on
+to a second page.
 """
 
 from collections.abc import Callable
 from copy import replace
 
-from designer.report.content import Block, Figure, GroupRow, Look, Section, Table
+from designer.report.content import Block, Figure, GroupRow, Look, Paragraph, Section, Table
 from designer.report.typesetting.styles import LOOKS
 
 CLOSE_LOOKS = LOOKS | {
@@ -26,14 +27,23 @@ def fitted_to_page(summary: Section, height_of: Callable[[Section], float], page
         return summary
     needed = tuple(block for block in summary.blocks if not (isinstance(block, Figure) and block.is_dispensable))
     without_picture = replace(summary, blocks=needed)
+    if height_of(without_picture) <= page_height:
+        return without_picture
 
-    shorter = without_picture
+    shorter = replace(summary, blocks=tuple(map(_in_short_form, needed)))
     while height_of(shorter) > page_height:
         blocks = tuple(map(_without_last_risk, shorter.blocks))
         if blocks == shorter.blocks:
             return without_picture
         shorter = replace(shorter, blocks=blocks)
     return shorter
+
+
+def _in_short_form(block: Block) -> Block:
+    """A table stays whole if the architect has given it a caption or a note."""
+    if not isinstance(block, Table) or not block.short_form or block.caption or block.note:
+        return block
+    return Paragraph(block.short_form, name=block.name)
 
 
 def _without_last_risk(block: Block) -> Block:

@@ -51,6 +51,16 @@ def section_flowables(
     return _keep_heading(section, heading, body, level=level, sheet=sheet)
 
 
+def table_below_heading(heading: Flowable, table: list[Flowable], sheet: Sheet) -> list[Flowable]:
+    """Keep a heading inside the summary on the same page as the start of its table."""
+    heading.keepWithNext = False  # ReportLab ignores this before a group or a request for room
+    first, *rest = table
+    if isinstance(first, CondPageBreak):
+        room = stacked_height([heading], sheet) + heading.getSpaceAfter() + first.height
+        return [CondPageBreak(room), heading, *rest]
+    return [keep_with_next(heading, first), *rest]
+
+
 def without_double_breaks(flowables: list[Flowable]) -> list[Flowable]:
     """Remove redundant page breaks: merge adjacent landscape parts and collapse double breaks."""
     merged: list[Flowable] = []

@@ -29,7 +29,7 @@ from designer.report.origins import ASSUMED
 from designer.report.paper import PORTRAIT
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.columns import column_widths, least_width, picture_scale, pictured_widths
-from designer.report.typesetting.flowables import Kept, Picture, name_passage, styled
+from designer.report.typesetting.flowables import Kept, Picture, styled
 from designer.report.typesetting.grid import (
     HAIRLINE,
     ROW_PADDING,
@@ -82,7 +82,7 @@ def table_flowables(
     widths = pictured_widths(table, column_widths(table.columns, padded, width))
     head, rows = _rows(table, setter, widths, gutters)
     if table.row_names:
-        return _named_rows(head, rows, table.row_names)
+        rows = [replace(row, passage=name) for row, name in zip(rows, table.row_names, strict=True)]
     notes = _notes(table, setter, width)
     made = Grid(
         [*rows, *notes],
@@ -90,19 +90,12 @@ def table_flowables(
         opening=_picture_rows(table, widths),
         space=(0.0, 0.0 if notes else _AFTER_TABLE),
     )
-    if caption is None:
+    if table.row_names:  # its rows are paragraphs, and it stands as close to the others as they do
+        made.spaceAfter = _BEFORE_TABLE
+    elif caption is None:
         made.spaceBefore = _BEFORE_TABLE
     above = [] if caption is None else [caption]
     return placed_whole_if_short(made, *above, least_room=_ROOM_FOR_WHOLE * height if table.whole else ROOM_FOR_START)
-
-
-def _named_rows(head: Sequence[GridRow], rows: Sequence[GridRow], names: Sequence[str]) -> list[Flowable]:
-    """Give each row a grid of its own, so that a click on it finds its passage."""
-    grids = [Grid(rows[:1], repeated=head), *(Grid([row]) for row in rows[1:])]
-    grids[-1].spaceAfter = _BEFORE_TABLE
-    for grid, name in zip(grids, names, strict=True):
-        name_passage([grid], name)
-    return list(grids)
 
 
 def placed_whole_if_short(grid: Grid, *above: Flowable, least_room: float = ROOM_FOR_START) -> list[Flowable]:

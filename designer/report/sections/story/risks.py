@@ -174,7 +174,7 @@ def votes_risk(assessment: Assessment) -> OfferedRisk | None:
     is_automatic = all(effect.is_automatic for effect in assessment.singles.of(FailureKind.SITE))
     has_equal_sites = design.node_count(SiteRole.PRIMARY) == design.node_count(SiteRole.SECONDARY)
     consequence = msg("Microsoft advises against that.")
-    if is_automatic and not has_equal_sites:
+    if is_automatic and not has_equal_sites and not judged_table(assessment).cannot_fail_over:
         consequence = msg("This keeps failover automatic, but Microsoft advises equal sites instead.")
     warning = None
     if any(risk.key == "arbiter-then-server" for risk in assessment.risks):

@@ -1,6 +1,7 @@
 """Where a table breaks. Lines are 10 points high and rows have no padding, so the heights are simple sums."""
 
 import io
+from copy import replace
 
 from pypdf import PdfReader
 from reportlab.lib.styles import ParagraphStyle
@@ -53,3 +54,12 @@ def test_a_row_that_could_not_be_split_is_drawn_whole_on_the_next_page() -> None
     grid.drawOn(canvas, 0, 0)
 
     assert PdfReader(io.BytesIO(canvas.getpdfdata())).pages[0].extract_text().count("w" * 12) == 20
+
+
+def test_rows_that_are_passages_keep_their_names_below_the_repeated_header() -> None:
+    rows = [replace(row(2), passage=name) for name in "abc"]
+
+    upper, lower = Grid(rows, repeated=[row()]).split(200, 55)
+
+    assert list(upper.passage_rows()) == [("a", 10, 20), ("b", 30, 20)]
+    assert list(lower.passage_rows()) == [("c", 10, 20)]

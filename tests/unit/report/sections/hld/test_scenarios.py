@@ -137,7 +137,7 @@ def test_a_generated_scenario_is_played_for_the_documented_variant():
 def test_a_hidden_result_is_hidden_on_the_slide_too():
     project = project_with(ticked(DRAIN))
     state = next(state for state in writer_of(project).passages(Profile.HLD) if state.name == "scenarios/drill/result")
-    assert "Our words (Figure 1)." in texts_of(chapter_of(rewording(state, "Our words.").apply(project)))
+    assert "Our words. (Figure 1)" in texts_of(chapter_of(rewording(state, "Our words.").apply(project)))
     hidden = rewording(state, "").apply(project)
     assert not any(text.startswith("At the end") for text in texts_of(chapter_of(hidden)))
     assert len(slides_of(hidden)[0].parts) == len(slides_of(project)[0].parts) - 1
