@@ -5,7 +5,7 @@ from designer.base.texts import Message, msg, msg_n, sentences, with_label
 from designer.costs.bill import CostFigure, billed_costs, marked_as_example, money_text
 from designer.report.array_sizing import thin_sizing_text
 from designer.report.chapter import HLD_TITLES, Chapter
-from designer.report.content import Figure, Paragraph, Section
+from designer.report.content import Block, Figure, Paragraph, Section
 from designer.report.left_out import has_own_items, left_out_text
 from designer.report.sections.bill.table import bill_table
 from designer.report.sections.budget import budget_blocks, cost_sentence
@@ -32,7 +32,10 @@ def purchase_section(
     amount = cost_sentence(stated) if stated and stated.total.estimated else _total_text(cost)
     opener = sentences(amount, left_out_text(design, cost))
     provided = prerequisites_table(_prerequisites(assessment), may_be_billed=has_own_items(cost))
-    return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener, name="conclusion"), *tables, *chart, provided))
+    shares: tuple[Block, ...] = (
+        (Paragraph(msg("The bar shows where the money goes."), name="costs"), *chart) if chart else ()
+    )
+    return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener, name="conclusion"), *tables, *shares, provided))
 
 
 def _prerequisites(assessment: Assessment) -> Prerequisites:

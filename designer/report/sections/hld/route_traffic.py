@@ -11,18 +11,18 @@ from designer.analysis.figures.replication_link import estimated_rate_text, need
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import steady_traffic
 from designer.assessment.demand import demand_of
-from designer.base.texts import Message, msg, msg_n, with_aside
-from designer.base.units import (
-    rate_text,
-)
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside
+from designer.base.units import rate_text
+from designer.costs.circuits import lots_between_sites
 from designer.editing.requirements.table import VM_TRAFFIC
 from designer.infrastructure.backup.plan import inter_site_backup_mbit
+from designer.infrastructure.topology.carriers import carriers_of
 from designer.infrastructure.two_clusters.sizing import replica_load, replica_writes
 from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import throughput_text, write_load
-from designer.planning.network.circuit_speeds import next_lower_mbit
+from designer.planning.network.circuit_speeds import fibre_channel_speeds, next_lower_mbit
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import ethernet_speeds
 from designer.planning.sizing.route_need import RouteNeed, route_needs, vms_that_cross
@@ -53,7 +53,36 @@ def route_traffic_table(assessment: Assessment) -> Table | None:
     total = Cell(estimated_rate_text(needed_mbit), strong=True)
     rows.append((Cell(msg("Needed"), strong=True), msg("rounded up"), total))
     columns = Column(msg("Traffic")), Column(msg("Basis"), share=3), Column(msg("Bandwidth"), Align.RIGHT)
-    return Table(caption, columns, tuple(rows), note or "", name="traffic")
+    notes = (note, *_other_circuit_texts(assessment, traffic.route))
+    return Table(caption, columns, tuple(rows), sentences(*notes) if any(notes) else "", name="traffic")
+
+
+def _other_circuit_texts(assessment: Assessment, shown_route: NetworkLink | None) -> Iterator[Message | None]:
+    """Where the storage and the LAN have separate circuits, explain the speed of those that the table leaves out."""
+    design = assessment.design
+    bought = [lot for lot in lots_between_sites(design) if not lot.link.owned]
+    storage_lots = [lot for lot in bought if not isinstance(lot.link, NetworkLink)]
+    storage_mbit = sum(load.total_mbit for load in assessment.demand.links)
+    if not storage_lots or not storage_mbit:
+        return
+    if shown_route is not None and not any(carriers_of(design, link) for link in design.replication_links):
+        yield msg("The storage has circuits of its own, and needs {rate}.", rate=estimated_rate_text(storage_mbit))
+
+    slowest_mbit = fibre_channel_speeds(design)[0]
+    are_slowest = all(lot.is_fibre_channel and lot.rate_mbit == slowest_mbit for lot in storage_lots)
+    if are_slowest and storage_mbit < slowest_mbit:
+        yield msg(
+            "The Fibre Channel circuits have {rate}, because we assume that the switches' optics have no lower speed.",
+            rate=rate_text(slowest_mbit),
+        )
+
+    routes = [lot.link for lot in bought if isinstance(lot.link, NetworkLink)]
+    if shown_route is None and routes:
+        route = max(routes, key=lambda route: whole_need_mbit(design, route))
+        needed_mbit = whole_need_mbit(design, route)
+        rate = estimated_rate_text(needed_mbit)
+        yield msg("The LAN has circuits of its own. Its traffic, with live migration, comes to {rate}.", rate=rate)
+        yield _route_rate_text(design, route_needs(design)[route.id], route, needed_mbit)
 
 
 def bandwidth_need_text(design: Design) -> Message | None:

@@ -43,8 +43,13 @@ def _totals_text(vms: Sequence[VirtualMachine], tiers: Sequence[TierGroup]) -> M
     totals = msg(
         "Together they have {vcpus} and start with {memory} of memory.", vcpus=vcpus, memory=_total_memory(vms)
     )
+    used_mib = sum(vm.memory.used_mib for vm in vms)
+    is_dynamic = used_mib != sum(vm.memory.startup_mib for vm in vms)
+    used = msg("In operation, Dynamic Memory changes that to {memory}.", memory=memory_text(used_mib))
     only_tier = msg("The tier is {tier}.", tier=tiers[0].title) if len(tiers) == 1 else None
-    return sentences(count, totals if len(vms) > 1 else None, only_tier)
+    if len(vms) == 1:
+        return sentences(count, only_tier)
+    return sentences(count, totals, used if is_dynamic else None, only_tier)
 
 
 def _listing(design: Design, vms: Sequence[VirtualMachine], tiers: Sequence[TierGroup]) -> Table | Paragraph:
@@ -66,7 +71,10 @@ def _listing(design: Design, vms: Sequence[VirtualMachine], tiers: Sequence[Tier
         return Paragraph(text, name="list")
 
     sizes_of_each = (Column(title, Align.RIGHT) for title in (msg("vCPUs"), msg("Memory"), msg("Disks")))
-    columns = (Column(msg("VMs"), share=6), *sizes_of_each)
+    columns: tuple[Column, ...] = (Column(msg("VMs"), share=6), *sizes_of_each)
+    if all(vm.disk_gib is None for vm in vms):
+        columns = columns[:-1]
+        rows = [row[:-1] if isinstance(row, tuple) else row for row in rows]
     return Table(msg("The size of each VM"), columns, tuple(rows), name="list")
 
 

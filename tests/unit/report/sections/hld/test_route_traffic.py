@@ -5,6 +5,9 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
+from designer.model.set_values import with_automatic
+from designer.model.value_kind import ValueKind
+from designer.planning.sizing.links import with_sized_links
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.hld.route_traffic import route_traffic_table
 from tests.support.evidence import evidence_of
@@ -68,3 +71,13 @@ def test_the_diagram_of_two_clusters_has_the_same_figure():
     scene = evidence_of(design).chosen.scene
 
     assert f"needs {traffic_of(design)['Needed']}" in dump(scene).replace(r"\xa0", " ")
+
+
+@pytest.mark.parametrize(("write_mib_s", "left_out"), [(0.1, "The storage"), (40, "The LAN")])
+def test_the_circuits_that_the_table_leaves_out_have_their_reason_below_it(write_mib_s, left_out):
+    design = with_sized_links(with_automatic(writing(on("activecluster"), write_mib_s), [ValueKind.BANDWIDTH]))
+
+    note = plain(route_traffic_table(Assessment(design)).note)
+
+    assert f"{left_out} has circuits of its own" in note
+    assert "8 Gbit/s" in note  # optics for 32 Gbit/s also run at 16 and 8, and either load needs less

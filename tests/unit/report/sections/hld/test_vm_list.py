@@ -6,6 +6,7 @@ from designer.report.profile import Profile
 from designer.report.sections.hld.vm_list import vm_list_chapter
 from tests.support.designs import changed, changed_all
 from tests.support.plain_texts import cells_of, plain, prose_of
+from tests.support.shipped import sample_project
 from tests.support.tiers import ERP, STANDARD, tiered
 from tests.support.unstretched import single_site
 
@@ -50,3 +51,11 @@ def test_above_sixty_vms_each_tier_has_its_totals_and_the_workbook_the_list():
         ("ERP", "10", "20", "1,000 GiB"),
         ("Standard", "51", "102", "at least 5,000 GiB"),
     ]
+
+
+def test_the_appendix_gives_the_memory_in_use_and_has_no_column_of_unknown_disks():
+    design = sample_project("article").main_design()
+    used_gib = sum(vm.memory.demand_mib for vm in design.vms) / 1024
+
+    assert f"{used_gib:.1f} GiB" in prose_of(vm_list_chapter(design))
+    assert {len(row) for row in rows_of(design)} == {3}
