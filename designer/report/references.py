@@ -129,8 +129,9 @@ def _referring_place(blocks: Sequence[Block], figure_place: int) -> int | None:
         before -= 1
     places = (max(before, 0), *range(len(blocks)))
     referring = [place for place in places if _can_refer(blocks[place])]
-    if not referring and figure_place + 1 < len(blocks) and _is_running_text(blocks[figure_place + 1]):
-        return figure_place + 1  # such as the result below a picture
+    if not referring:  # a paragraph with a label will do if it is next to the figure, such as a picture's result
+        neighbours = (place for place in (figure_place + 1, figure_place - 1) if 0 <= place < len(blocks))
+        referring = [place for place in neighbours if _is_running_text(blocks[place])]
     return next(iter(referring), None)
 
 

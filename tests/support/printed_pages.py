@@ -66,6 +66,8 @@ def split_words(pages, texts):
     found = []
     for page in pages:
         lines = [line.split() for line in page.text.replace("\ufffe", "-\n").splitlines() if line.strip()]
+        # The footer is drawn before the text, so its page count would seem to lead into the page's first word.
+        lines = [line for line in lines if line[-1:] != [str(len(pages))] or str(page.number) not in line[-3:-2]]
         for line, following in pairwise(lines):
             end, start = line[-1], following[0]
             is_cut = end + start in parts and not {end, start} <= parts

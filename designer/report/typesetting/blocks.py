@@ -44,7 +44,7 @@ from designer.report.content import (
     Text,
     sections_with_levels,
 )
-from designer.report.paper import FRAME_SHARE, Sheet
+from designer.report.paper import FRAME_SHARE, SMALLEST_TEXT, Sheet
 from designer.report.references import figure_label, table_label
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.cards import CardsFlowable
@@ -74,7 +74,7 @@ from designer.report.typesetting.page_breaks import (
     without_double_breaks,
 )
 from designer.report.typesetting.prose import ProseSetter
-from designer.report.typesetting.styles import BULLET, FIGURE_CAPTION, LOOKS, TABLE_CAPTION
+from designer.report.typesetting.styles import BULLET, FIGURE_CAPTION, LOOKS, NOTE_SIZE, TABLE_CAPTION
 from designer.report.typesetting.tables import (
     facts_flowable,
     key_figures_flowable,
@@ -117,7 +117,8 @@ class BlockSetter:
         flowables: list[Flowable] = []
         for number, block in enumerate(blocks):
             made = self._convert_block(block, level)
-            if number and is_paragraph(blocks[number - 1]) and isinstance(block, Bullets):
+            has_lead_in = isinstance(block, Bullets) or (isinstance(block, Figure) and block.is_chart)
+            if number and is_paragraph(blocks[number - 1]) and has_lead_in:
                 made[0] = keep_with_next(flowables.pop(), made[0])
             flowables += made
         return flowables
@@ -252,7 +253,9 @@ class BlockSetter:
         box = figure.scene.bounds
         fitting = min(sheet.room_width / box.width, (sheet.room_height - 90) / box.height)
         scale = min(figure.scale if figure.scale is not None else 1.0, fitting)
-        picture = Picture(figure.scene, scale, sheet.room_width, figure_palette(self._document.template, figure))
+        palette = figure_palette(self._document.template, figure)
+        least_text = NOTE_SIZE if figure.is_chart else SMALLEST_TEXT
+        picture = Picture(figure.scene, scale, sheet.room_width, palette, least_text=least_text)
         return Floating([gap(4), picture, self._figure_caption(figure)])
 
     def _illustration(self, block: Illustration) -> Flowable:

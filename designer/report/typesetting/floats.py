@@ -9,6 +9,7 @@ from reportlab.platypus import CondPageBreak, Flowable, FrameBreak, NextPageTemp
 
 from designer.report.paper import MOST_EMPTY
 from designer.report.typesetting.flowables import (
+    Anchored,
     Kept,
     Picture,
     is_chapter_heading,
@@ -120,7 +121,10 @@ def _resize_picture(flowable: Flowable, area: TextFrame) -> None:
 
 
 def _release_opening_figure(queue: list[Flowable], area: TextFrame) -> None:
-    """Let a figure float away from the heading and the text before it, if together they would leave a large gap."""
+    """Part a figure from the heading and the text before it, if together they would leave a large gap.
+
+    A figure that ends its chapter keeps the last paragraph, so that it does not stand alone.
+    """
     group = queue[0]
     if not isinstance(group, Kept) or area.room_left < MOST_EMPTY * area.sheet.room_height:
         return
@@ -128,8 +132,12 @@ def _release_opening_figure(queue: list[Flowable], area: TextFrame) -> None:
     if not opening or not isinstance(figure.parts[1], Picture) or not is_figure_caption(figure.parts[-1]):
         return
     is_too_tall = stacked_height(group.parts, area.sheet) > area.room_left
-    if is_too_tall and stacked_height(opening, area.sheet) < area.room_left and _may_overtake(queue[1:]):
+    if not is_too_tall or stacked_height(opening, area.sheet) >= area.room_left:
+        return
+    if _does_chapter_go_on(queue[1:]):
         queue[:1] = [Kept(opening), figure]
+    elif len(opening) > 1 and not isinstance(opening[-2], Anchored):
+        queue[:1] = [Kept(opening[:-1]), Kept([opening[-1], *figure.parts])]
 
 
 def _should_first_wait(queue: list[Flowable], area: TextFrame) -> bool:
@@ -147,9 +155,15 @@ def _may_overtake(queue: list[Flowable]) -> bool:
 
     A figure stays in its chapter, and before the next figure.
     """
-    # ReportLab stops at an empty queue, so the waiting one must be back before the last flowable is taken.
-    if len(queue) < 2 or isinstance(queue[0], PageBreak | NextPageTemplate | Floating):
+    return _does_chapter_go_on(queue) and not any(map(is_figure_caption, _next_parts(queue)))
+
+
+def _does_chapter_go_on(queue: list[Flowable]) -> bool:
+    # ReportLab stops at an empty queue, so a waiting figure must be back before the last flowable is taken.
+    if len(queue) < 2 or isinstance(queue[0], PageBreak | NextPageTemplate):
         return False
-    following = queue[1] if isinstance(queue[0], CondPageBreak) else queue[0]
-    parts = parts_in(following)
-    return not is_chapter_heading(parts[0]) and not any(map(is_figure_caption, parts))
+    return not is_chapter_heading(_next_parts(queue)[0])
+
+
+def _next_parts(queue: list[Flowable]) -> tuple[Flowable, ...]:
+    return parts_in(queue[1] if isinstance(queue[0], CondPageBreak) else queue[0])

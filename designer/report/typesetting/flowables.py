@@ -219,10 +219,13 @@ def tighten_contents(lines: Sequence[ContentsLine], sheet: Sheet, *, taken: floa
 
 
 class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
-    """A scene as vector graphics, centred in its width."""
+    """A scene as vector graphics, centred in its width. Reducing it keeps its text at ``least_text`` or more."""
 
-    def __init__(self, scene: Scene, scale: float, width: float, palette: Palette = PRINT) -> None:
+    def __init__(
+        self, scene: Scene, scale: float, width: float, palette: Palette = PRINT, *, least_text: float = SMALLEST_TEXT
+    ) -> None:
         super().__init__()
+        self._least_text = least_text
         self._scene = scene
         self._palette = palette
         self._scale = self._full_scale = scale
@@ -235,7 +238,7 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
             return True
         scale = self._full_scale - (height + 1) / self._scene.bounds.height
         sizes = (text.size * transform.a for text, transform in texts_of(self._scene.marks))
-        if scale < MOST_REDUCED * self._full_scale or any(size * scale < SMALLEST_TEXT for size in sizes):
+        if scale < MOST_REDUCED * self._full_scale or any(size * scale < self._least_text for size in sizes):
             return False
         self._scale = scale
         return True

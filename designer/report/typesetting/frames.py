@@ -64,8 +64,10 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
         draw = flowable.drawOn
 
         def place(target: Canvas, x: float, y: float, *spare: float, **options: float) -> None:
-            self.inked = (self.sheet.height - self.sheet.top - y) / self.sheet.room_height
-            self.filled = self.inked + flowable.getSpaceAfter() / self.sheet.room_height
+            reached = (self.sheet.height - self.sheet.top - y) / self.sheet.room_height
+            self.filled = reached + flowable.getSpaceAfter() / self.sheet.room_height
+            if not isinstance(flowable, Spacer):  # a request for room is one too
+                self.inked = reached
             self._note_company(flowable)
             if not self.is_trial:
                 draw(target, x, y, *spare, **options)

@@ -19,7 +19,7 @@ def rows_kept_with_next(table: Table) -> list[bool]:
         is_item[-2] = False  # the sums of the columns
     kept = kept_for_items(is_item)
     for place, row in enumerate(rows[:-1]):
-        if (isinstance(row, GroupRow) and row.own_text is None) or _is_continuation(rows[place + 1]):
+        if (isinstance(row, GroupRow) and row.own_text is None) or _is_continuation(rows[place + 1], table):
             kept[place] = True
     if rows and table.note:
         kept[-1] = True
@@ -39,8 +39,14 @@ def kept_for_items(is_item: Sequence[bool]) -> list[bool]:
     return kept
 
 
-def _is_continuation(row: Row) -> bool:
-    """Whether the row's first cell is empty, so that it continues the row above and must not begin a page."""
+def _is_continuation(row: Row, table: Table) -> bool:
+    """Whether the row must not begin a page.
+
+    One whose first cell is empty continues the row above. One that spans columns needs its subheading, or it would seem
+    to be about the first of them.
+    """
     if isinstance(row, GroupRow):
         return False
+    if len(row) < len(table.columns):
+        return True
     return not (row[0].text if isinstance(row[0], Cell) else row[0])

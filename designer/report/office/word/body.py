@@ -324,7 +324,7 @@ def _introduces(blocks: tuple[Block, ...], place: int) -> bool:
     if not is_paragraph(block) or place == len(blocks) - 1:
         return False
     following = blocks[place + 1]
-    if isinstance(following, Bullets | Commands):
+    if isinstance(following, Bullets | Commands) or (isinstance(following, Figure) and following.is_chart):
         return True
     is_note = isinstance(block, Paragraph | Prose) and block.look is Look.NOTE
     return place == 0 and (is_note or isinstance(following, Table | Facts | Storyboard | Section))

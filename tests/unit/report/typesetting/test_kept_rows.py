@@ -21,3 +21,10 @@ def test_each_page_has_two_items_and_the_totals_stay_with_the_last_two(expected)
 
     marked = "".join(letter if stays else f"{letter}|" for letter, stays in zip(letters, kept, strict=True))
     assert marked == f"{expected}|"
+
+
+def test_rows_that_span_the_columns_stay_below_their_subheading():
+    own, shared = ("row", "a", "b"), ("row", "the same")
+    table = Table("", (Column(""), Column("A"), Column("B")), (own, own, GroupRow("Alike"), *[shared] * 4))
+
+    assert rows_kept_with_next(table) == [True, False, True, True, True, True, False]
