@@ -7,6 +7,7 @@ statement names. A figure of some other quantity, such as a backup's window, mus
 
 import re
 
+from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assessment.conclusion import has_unsupported_nodes
 from designer.assessment.effects import FailureKind
 from designer.assessment.main_failures import presented_failure
@@ -322,9 +323,13 @@ def _bandwidth_is_the_tables(facts):
         needed = re.findall(_RATE, plain(total.text))
     for statement in facts.for_client():
         text = f"{statement.row} {statement.text}" if statement.column == "Bandwidth" else statement.text
+        expected = needed
+        if text.startswith("The storage has circuits of its own"):  # the low-level design has a table for each link
+            storage_mbit = sum(load.total_mbit for load in facts.variants[facts.chosen].demand.links)
+            expected = [plain(estimated_rate_text(storage_mbit))]
         for rate in re.findall(_NEEDED_RATE, re.sub(_OTHER_RATES, "", text), re.IGNORECASE):
-            if rate not in needed:
-                yield f"{rate} is not {needed}: {statement}"
+            if rate not in expected:
+                yield f"{rate} is not {expected}: {statement}"
 
 
 def _columns_quote_their_tables(facts):
