@@ -11,7 +11,7 @@ from designer.report.chapter import Chapter
 from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign, Evidence
-from designer.report.sections.hld.today import changes_chapter
+from designer.report.sections.hld.changes import changes_chapter
 from designer.report.sections.story.implementation import ImplementationPhase, phases, reuses_equipment
 from designer.report.sections.waves import (
     MOST_BATCH_VMS,
