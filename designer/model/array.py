@@ -163,6 +163,7 @@ class LunPair(Frozen):
     ``link_limbo_ms`` is the link limbo period: how long writes wait before a link failure is declared (S32).
     ``autolink_recovery`` resumes replication automatically when the link returns (S32, S62).
     ``no_preference`` means that neither of two active arrays has a head start in their race to the mediator (S80).
+    ``free_gib`` is the free space that was measured on the volume; None if nobody has measured it.
     """
 
     id: IdText
@@ -184,12 +185,14 @@ class LunPair(Frozen):
     peak_write_mib_s: float | None = Field(default=None, ge=0, le=1_000_000)
     consistency_group: IdText | None = None
     no_preference: bool = False
+    free_gib: Annotated[int | None, INDIVIDUAL] = Field(default=None, ge=0, le=1 << 30)
     set_values: SetValues = ()
 
     @cached_property
     def class_key(self) -> str:
         """Equivalence key that ignores names, size, load and consistency group."""
-        own = {"id", "name", "r1", "r2", "write_mib_s", "peak_write_mib_s", "consistency_group", "set_values"}
+        load = {"write_mib_s", "peak_write_mib_s", "free_gib"}
+        own = {"id", "name", "r1", "r2", "consistency_group", "set_values", *load}
         return intern(" ".join((self.model_dump_json(exclude=own), *(copy.array for copy in self.copies))))
 
     @cached_property

@@ -53,6 +53,14 @@ class CpuVendor(StrEnum):
     AMD = "amd"
 
 
+class NodeCondition(StrEnum):
+    """The present state of a node, as ``Get-ClusterNode`` reports it. A paused node votes, but takes no VMs."""
+
+    UP = "up"
+    PAUSED = "paused"
+    DOWN = "down"
+
+
 class HostSize(StrEnum):
     """A size of a server that an inventory can lack. Its value is that of its ``ValueKind``."""
 
@@ -116,6 +124,7 @@ class Node(Frozen):
     teaming: Annotated[Teaming, INDIVIDUAL] = Teaming.SET
     wwpns: Wwpns = ()
     votes: Annotated[int, INDIVIDUAL] = Field(default=1, ge=0, le=1)
+    condition: Annotated[NodeCondition, INDIVIDUAL] = NodeCondition.UP
     cluster_enabler_installed: bool = True
     virtual_switch: str = Field(default="External", max_length=80)
     processor_compatibility: bool = False

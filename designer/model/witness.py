@@ -38,6 +38,8 @@ class Witness(Frozen):
     address: AddressText = ""
     is_location_unknown: Annotated[bool, INDIVIDUAL] = False
     """Whether nobody has said where the share is. Until then it is simulated outside all sites."""
+    is_failed: Annotated[bool, INDIVIDUAL] = False
+    """Whether the witness has failed, and has not been repaired yet."""
 
     def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
         """Return a changed copy. Its location is known once it gets another kind, site or host."""

@@ -10,6 +10,7 @@ from designer.base.frozen import Frozen
 from designer.editing.layout.settling import kept_apart
 from designer.editing.support.removal import without
 from designer.model.design import COLLECTIONS, Design
+from designer.model.health import as_healthy
 from designer.model.project import Project
 
 _SETTINGS = ("cluster", "witness", "platform", "network_layout", "san")
@@ -22,6 +23,8 @@ def with_corrections(before: Project, project: Project) -> Project:
     old, new = before.today, project.today
     if old is None or new is None or old is new or old.id != new.id:
         return project
+    # What is down or suspended today is repaired in the variants.
+    old, new = as_healthy(old), as_healthy(new)
     for design in project.designs:
         if design.changes_today and (corrected := _corrected(design, old, new)) != design:
             project = project.with_design(kept_apart(design, corrected))

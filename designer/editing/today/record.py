@@ -11,6 +11,7 @@ from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.entered_settings import ADVISED_SETTINGS, DNS_TTL, PREFERRED_SITE, RESILIENCY_PERIOD, with_entered
 from designer.model.era import Era
+from designer.model.health import as_healthy
 from designer.model.node import Node
 from designer.model.ownership import as_new_cluster, with_owned
 from designer.model.policy import AccessPoint, ResiliencySettings
@@ -57,7 +58,11 @@ def as_unmarked(design: Design) -> Design:
 
 
 def as_change_of(design: Design, today: Design) -> Design:
-    """Link the design to Today. Today's equipment in it is owned, and has Today's sizes wherever none was set."""
+    """Link the design to Today. Today's equipment in it is owned, and has Today's sizes wherever none was set.
+
+    The design is then the cluster after the work, so nothing in it is down or suspended.
+    """
+    design = as_healthy(design)
     resized: list[Element] = []
     for array in design.arrays:
         existing = today.find(array.id)

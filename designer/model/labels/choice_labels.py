@@ -23,7 +23,7 @@ from designer.model.defaults.names import BOX_NAMES
 from designer.model.defaults.role_resources import FURTHER_TYPES
 from designer.model.era import Era, facts
 from designer.model.link import LinkProtocol, NetworkRole, Rdma, SanProtocol
-from designer.model.node import CpuVendor, Edition, HostSize
+from designer.model.node import CpuVendor, Edition, HostSize, NodeCondition
 from designer.model.policy import (
     EnablerProduct,
     FailoverPolicy,
@@ -90,6 +90,9 @@ _NAMES: tuple[tuple[Enum, *tuple[Message | str, ...]], ...] = (
     (ReplicationLicence.SRDF_S, "SRDF/S"),
     (ReplicationLicence.SRDF_A, "SRDF/A"),
     (ReplicationLicence.SRDF_METRO, "SRDF/Metro"),
+    (NodeCondition.UP, msg_in("state of a node", "Up")),
+    (NodeCondition.PAUSED, msg_in("state of a node", "Paused")),
+    (NodeCondition.DOWN, msg_in("state of a node", "Down")),
     (HostSize.MEMORY, msg("Memory")),
     (HostSize.CPU, msg("Cores")),
     (HostSize.DRIVES, msg("Drives")),

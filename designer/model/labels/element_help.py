@@ -79,6 +79,15 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         ("S16",),
         PUBLISHED,
     ),
+    "Node.condition": Meaning(
+        msg(
+            "The state that Get-ClusterNode reports. All results start from it: a paused node takes no VMs, and one "
+            "that is down does not vote either."
+        ),
+        ("S42",),
+    ),
+    "Witness.is_failed": Meaning(msg("The witness is offline or has failed. All results start without its vote.")),
+    "LunPair.free_gib": Meaning(msg("The free space that Windows reports for this volume. Empty: not measured.")),
     "Node.votes": Meaning(
         msg(
             "The node's quorum vote (NodeWeight): 1 or 0. An automatic vote is 0 only where equal votes at both sites "
