@@ -9,6 +9,12 @@ from copy import replace
 from math import ceil
 
 from designer.base.texts import Message, msg
+from designer.importing.collected.file import CollectedCluster
+from designer.importing.collected.matching import match
+from designer.importing.collected.networks import with_collected_networks
+from designer.importing.collected.roles import with_collected_roles
+from designer.importing.collected.settings import with_collected_settings
+from designer.importing.collected.volumes import recognised_storage, with_collected_volumes
 from designer.importing.current_state import record_of, summarise
 from designer.importing.draft import ASSUMED_ERA, Draft, ImportOptions
 from designer.importing.existing_storage import (
@@ -36,6 +42,7 @@ from designer.model.node import MOST_NODE_MIB, HostSize, Nic, Node
 from designer.model.project_data.last_import import ImportAnswers
 from designer.model.set_values import as_set, automatic_values, with_automatic, with_set
 from designer.model.site import SiteRole
+from designer.model.storage.catalogue import UNKNOWN_STORAGE
 from designer.model.value_kind import ValueKind
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -50,6 +57,11 @@ _DEFAULT_FRAME = msg(
     "Unless the inventory specifies them, arrays, replication and inter-site links use the defaults of a new design."
 )
 _DEFAULT_LINKS = msg("The networks and the links between the sites are those of a new design, and are to be confirmed.")
+_UNSEEN_LINKS = msg(
+    "Windows cannot see the links between the sites. Their number, bandwidth and latency are assumed, and are to be "
+    "confirmed."
+)
+_HIDDEN_WARNINGS = msg("The collector's file is incomplete. Import it with its names to see what is missing.")
 
 
 def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: ImportAnswers | None = None) -> Draft:
@@ -63,7 +75,14 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: Import
     part = chosen(whole, wishes)
     if wishes.pseudonyms:
         part = with_numbered_tiers(part)
-    draft = sized_draft(part, wishes) if wishes.target else _as_it_is(part, wishes, is_drawing=answers is None)
+        if part.collected is not None and part.warnings:
+            part = replace(part, warnings=(_HIDDEN_WARNINGS,))
+    if wishes.target:
+        draft = sized_draft(part, wishes)
+    elif part.collected is not None and part.collected.is_more_than_hosts:
+        draft = _as_collected(part, part.collected, wishes)
+    else:
+        draft = _as_it_is(part, wishes, is_drawing=answers is None)
     if answers is not None:
         lines = (line for line in draft.lines if line.subject is Subject.VM)
         require_answers(whole, [vm for vm, line in zip(part.machines, lines, strict=False) if line.element_id])
@@ -87,10 +106,9 @@ def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) ->
     mapping = map_nodes(estate, options, wanted)
     exists = bool(mapping.lines) and not is_drawing
     has_default_arrays = not exists and not estate.cluster.has_unnamed_storage
-    eras = Counter(post.host.era for post in mapping.posts if post.host.era is not None)
-    era = eras.most_common(1)[0][0] if eras else _assumed_era(options)
+    era, assumed_era = _era_of(mapping, options)
     design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options)
-    storage = stated_storage(estate.cluster, options, design, era)
+    storage = stated_storage(None, options, design, era)
     states_own_luns = not storage.product.uses_csv if storage else has_default_arrays
     workload = build_workload(estate, options, mapping, era, own_luns=states_own_luns)
     lines = (*mapping.lines, *workload.lines)
@@ -111,18 +129,59 @@ def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) ->
     design = with_kept_votes(design.evolve(layout=arrange(design)))  # the cluster is described as it is
 
     assumptions = [*estate.assumptions, *mapping.assumptions, *(() if exists else widened)]
-    if not eras:
-        assumptions.append(msg("Nodes run {system}.", system=facts(era).label))
+    assumptions += assumed_era
     assumptions.append(_DEFAULT_FRAME if has_default_arrays else _DEFAULT_LINKS)
     if options.storage is not None:
-        assumptions += storage_assumptions(options.storage)
+        assumptions += storage_assumptions(options.storage, has_volumes=False)
     return Draft(estate.origin, design, lines, (*assumptions, *workload.assumptions))
 
 
-def _assumed_era(options: ImportOptions) -> Era:
-    """Return the Windows version of hosts that state none. It is one that has the named storage."""
+def _as_collected(estate: Inventory, collected: CollectedCluster, options: ImportOptions) -> Draft:
+    """Draw the cluster that the collector has read."""
+    # 1. The hosts and VMs, on the sites and stores of their storage product.
+    wanted = tuple(machine for machine in estate.machines if not options.why_left_out(machine))
+    mapping = map_nodes(estate, options, wanted)
+    era, assumed_era = _era_of(mapping, options)
+    design = _with_nodes(_skeleton(estate, mapping, era, options), mapping, era, options)
+    recognised = recognised_storage(collected, design)
+    storage = stated_storage(recognised, options, design, era)
+    workload = build_workload(estate, options, mapping, era, own_luns=False)
+    lines = (*mapping.lines, *workload.lines)
+    vms = tuple(vm.evolve(luns=()) for vm in workload.vms)
+    design, _ = _with_enough_processors(design.evolve(vms=vms, groups=workload.groups), mapping, estate)
+    if not design.is_single_site:
+        design = on_unknown_storage(design, options)
+    if storage is not None:
+        design = with_storage(design, storage, options.wording)
+    design = _with_unknown_sizes(design, mapping)
+
+    # 2. All else that was collected.
+    matched = match(collected, estate, lines, hides_names=options.pseudonyms)
+    design = with_located_share(with_unstated_witness_marked(design, estate.cluster), estate, lines)
+    design = with_collected_roles(with_collected_settings(design, matched), matched)
+    design, assumed_volumes = with_collected_volumes(design, matched, storage.product if storage else UNKNOWN_STORAGE)
+    design = with_collected_networks(design, matched)
+    design = with_collected_preference(design, estate.cluster, mapping)
+    design = with_kept_votes(design.evolve(layout=arrange(design)))
+
+    assumptions = [*mapping.assumptions, *assumed_era, *assumed_volumes]
+    if not collected.used_networks:
+        assumptions.append(_DEFAULT_LINKS)
+    elif not design.is_single_site:
+        assumptions.append(_UNSEEN_LINKS)
+    if storage is not None and storage is not recognised:
+        assumptions += storage_assumptions(storage.product, has_volumes=bool(collected.shared_volumes))
+    return Draft(estate.origin, design, lines, (*assumptions, *workload.assumptions))
+
+
+def _era_of(mapping: NodeMapping, options: ImportOptions) -> tuple[Era, tuple[Message, ...]]:
+    """Return the Windows version of most hosts. Failing that, assume one that has the named storage."""
+    eras = Counter(post.host.era for post in mapping.posts if post.host.era is not None)
+    if eras:
+        return eras.most_common(1)[0][0], ()
     product = options.storage
-    return ASSUMED_ERA if product is None or runs_on(product, ASSUMED_ERA) else product.first_era
+    era = ASSUMED_ERA if product is None or runs_on(product, ASSUMED_ERA) else product.first_era
+    return era, (msg("Nodes run {system}.", system=facts(era).label),)
 
 
 def _with_unknown_sizes(design: Design, mapping: NodeMapping) -> Design:

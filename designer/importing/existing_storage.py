@@ -4,7 +4,7 @@ No inventory says how arrays replicate, or whether they have a mediator. So the 
 third site, and without a named product its storage is marked as unknown.
 
 Some products replicate either synchronously or asynchronously. The design takes the mode from the source if that gives
-one mode for everything. No source says which VM is on which volume, so with two modes, or none, the mode is unknown.
+one mode for everything. With two modes, or none, the mode is unknown. Only the collector reads that of each volume.
 """
 
 from copy import replace
@@ -12,7 +12,6 @@ from copy import replace
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.importing.draft import ImportOptions
-from designer.importing.inventory import ClusterFacts
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
@@ -23,20 +22,19 @@ from designer.model.storage.product import StorageProduct
 from designer.model.unknowns import volumes_of_unknown_mode
 from designer.planning.extent import node_counts
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, misfit, usual_choice
-from designer.planning.storage_plans import CAMPUS_PRODUCT
 from designer.planning.structure.storage_change import with_storage
 
 NAMEABLE_PRODUCTS = OFFERED
 """The products that existing hosts can be said to have. The import makes one stretched cluster of them."""
 
 
-def stated_storage(facts: ClusterFacts, options: ImportOptions, design: Design, era: Era) -> StorageChoice | None:
-    """Return the storage that the architect or the inventory states. Raises ``DesignerError`` if it cannot be."""
+def stated_storage(
+    recognised: StorageChoice | None, options: ImportOptions, design: Design, era: Era
+) -> StorageChoice | None:
+    """Return the storage that the architect names, or else the collected. Raises ``DesignerError`` if it cannot be."""
     product = options.storage
-    if facts.pool_copies is not None and product in {None, CAMPUS_PRODUCT}:
-        return StorageChoice(CAMPUS_PRODUCT, copies=facts.pool_copies)
-    if product is None:
-        return None
+    if product is None or (recognised is not None and recognised.product.plain_id == product.plain_id):
+        return recognised
     if product not in NAMEABLE_PRODUCTS:
         message = msg(
             "The hosts are imported as one stretched cluster, which cannot have “{product}”. Import them without it, "
@@ -75,9 +73,13 @@ def with_stated_mode(design: Design, modes: frozenset[ReplicationMode]) -> Desig
     return design.evolve(arrays=arrays)
 
 
-def storage_assumptions(product: StorageProduct) -> tuple[Message, ...]:
+def storage_assumptions(product: StorageProduct, *, has_volumes: bool) -> tuple[Message, ...]:
     """Say what the design adds to the product that the architect has named."""
     mirrored = msg("The inventory does not describe the volumes, so every VM is assumed to have a copy at each site.")
+    if has_volumes:
+        mirrored = msg(
+            "Windows cannot see which volumes are replicated, so each is assumed to have a copy at each site."
+        )
     if product.arbitration is None:
         return (mirrored,)
     return mirrored, msg("The inventory does not say whether the arrays have a mediator, so the design has none.")

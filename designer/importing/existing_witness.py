@@ -27,4 +27,6 @@ def with_located_share(design: Design, estate: Inventory, lines: tuple[Line, ...
             witness = design.witness.evolve(hosted_by=line.element_id, site=site and site.id)
             return design.evolve(witness=witness)
     witness = design.witness.evolve(site=None, is_location_unknown=True)
-    return design.evolve(witness=witness, witness_paths=OUTSIDE_PATHS)
+    return design.evolve(
+        witness=witness, witness_paths=tuple(path for path in OUTSIDE_PATHS if path.site in design.by_id)
+    )

@@ -6,11 +6,11 @@ Any value that a source may omit can be None or empty; the code that builds the 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Literal
 
 from msgspec import Struct
 
 from designer.base.texts import Message
+from designer.importing.collected.file import CollectedCluster
 from designer.importing.questions import Question
 from designer.model.array import ReplicationMode
 from designer.model.era import Era
@@ -179,18 +179,19 @@ class InventoryArray(Struct, frozen=True):
 
 
 class ClusterFacts(Struct, frozen=True):
-    """Settings of an existing Windows failover cluster. ``pool_copies`` is set for a campus cluster's storage pool."""
+    """Settings of an existing Windows failover cluster."""
 
     name: str = ""
     witness: WitnessPlace | None = None
     """``NONE`` if the source says that there is no witness, and None if it does not say or gives ``share_server``."""
-    pool_copies: Literal[2, 4] | None = None
+    primary_hosts: frozenset[str] = frozenset()
+    """The hosts of the primary site, if the source says which they are. All others are at the secondary site."""
     share_server: str | None = None
     """The server of a file share witness whose site is not stated; empty if its name is not stated either."""
     preferred_site: str | None = None
     """Its name; empty if the cluster prefers no site, and None if that is not known."""
     replication_modes: frozenset[ReplicationMode] = frozenset()
-    """The modes of the Storage Replica groups, or those on a drawing's replication lines."""
+    """The modes on a drawing's replication lines."""
     has_unnamed_storage: bool = False
     """Whether the source is a drawing whose arrays do not tell the storage product."""
 
@@ -218,6 +219,8 @@ class Inventory(Struct, frozen=True):
     tiers: TierOrder = TierOrder()
     is_list: bool = False
     """Whether it is a plain list, whose rows the user can choose by number."""
+    collected: CollectedCluster | None = None
+    """All that the collector has read, if the inventory is its file."""
 
     @property
     def host_peak_mib_s(self) -> float | None:

@@ -50,9 +50,14 @@ class NodeMapping(Struct, frozen=True):
 
 
 def map_nodes(estate: Inventory, wishes: ImportOptions, machines: Sequence[Machine]) -> NodeMapping:
-    """Map hosts to nodes for the imported VMs. Each site gets at least one node."""
+    """Map hosts to nodes for the imported VMs. Each site gets a node, unless the source says that there is one site."""
     hosts = _with_unlisted(estate.hosts, estate.machines)
-    placement = place(hosts, wishes, frozenset(machine.host for machine in machines))
+    stated = estate.cluster.primary_hosts
+    # Windows can take a stretched cluster for one site. Whoever names its replication knows better.
+    is_one_site = bool(stated) and all(host.name in stated for host in hosts)
+    if is_one_site and wishes.storage is not None:
+        stated, is_one_site = frozenset(), False
+    placement = place(hosts, wishes, frozenset(machine.host for machine in machines), stated)
     roles = placement.roles
     added_last = sorted(hosts, key=lambda host: host.name in placement.added)
     sites = {
@@ -74,6 +79,8 @@ def map_nodes(estate: Inventory, wishes: ImportOptions, machines: Sequence[Machi
             )
         )
     assumptions += _fill_missing_values(sites)
+    if is_one_site and sites[SiteRole.PRIMARY] and not sites[SiteRole.SECONDARY]:
+        del sites[SiteRole.SECONDARY]
     assumptions += _plan_empty_sites(sites, machines)
     if not hosts and (names := ranked(Counter(machine.datacenter for machine in machines))):
         placement = replace(placement, names=(names[0], names[1] if len(names) > 1 else ""))

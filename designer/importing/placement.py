@@ -64,14 +64,21 @@ _RULES = (
 )
 
 
-def place(hosts: Sequence[Host], wishes: ImportOptions, busy: frozenset[str] = frozenset()) -> HostPlacement:
+def place(
+    hosts: Sequence[Host],
+    wishes: ImportOptions,
+    busy: frozenset[str] = frozenset(),
+    stated: frozenset[str] = frozenset(),
+) -> HostPlacement:
     """Assign each host to a site. The larger group is the primary site; on a tie, the one listed first.
 
-    ``busy`` hosts run VMs, so only the user may leave them out. Raises ``InventoryUnreadable`` for a pattern that
-    matches no host.
+    ``busy`` hosts run VMs, so only the user may leave them out. The source may have ``stated`` the hosts of the
+    primary site. Raises ``InventoryUnreadable`` for a pattern that matches no host.
     """
     if wishes.primary or wishes.secondary:
         proposed = _by_patterns(hosts, wishes)
+    elif stated:
+        proposed = _as_stated(hosts, stated)
     else:
         proposed = _keep_known_sites(hosts, _by_rules(hosts, busy), wishes.known)
     overrides = dict(wishes.places)
@@ -79,6 +86,12 @@ def place(hosts: Sequence[Host], wishes: ImportOptions, busy: frozenset[str] = f
         return proposed
     roles = {name: overrides.get(name, role) for name, role in proposed.roles.items()}
     return HostPlacement(roles, proposed.names, msg("manually"), added=proposed.added.difference(overrides))
+
+
+def _as_stated(hosts: Sequence[Host], primary: frozenset[str]) -> HostPlacement:
+    roles = {host.name: SiteRole.PRIMARY if host.name in primary else SiteRole.SECONDARY for host in hosts}
+    first, second = (next((host.site for host in hosts if roles[host.name] is role), "") for role in _HALVES)
+    return HostPlacement(roles, (first, second), _RULES[0].reason)
 
 
 def _keep_known_sites(hosts: Sequence[Host], proposed: HostPlacement, known: Known) -> HostPlacement:

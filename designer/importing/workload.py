@@ -8,12 +8,12 @@ from math import ceil
 
 from msgspec import Struct
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg
 from designer.importing.devices import counted_once, with_device_names
 from designer.importing.draft import ImportOptions, Line
 from designer.importing.inventory import Inventory, Machine, Subject
 from designer.importing.memory import USUAL_MIB, has_grown, is_dynamic, memory_of
-from designer.importing.names import sanitize_name
+from designer.importing.names import first_few, sanitize_name
 from designer.importing.node_mapping import MappedHost, NodeMapping
 from designer.importing.parsing.errors import too_many_vms
 from designer.importing.reimport import numbers_of
@@ -35,8 +35,6 @@ _MAX_NAME, _MAX_DETAIL = 120, 80
 DEFAULT_VCPUS, _MAX_VCPUS = 2, 4096
 DEFAULT_DISK_GIB, _MAX_GIB = 100, 1 << 30
 _MAX_WRITE_MIB_S = 1e6
-_MAX_NAMED = 4
-"""The maximum number of VMs listed in one assumption."""
 
 
 class Workload(Struct, frozen=True):
@@ -116,7 +114,7 @@ def build_workload(
     )
     lines += (Line(skipped.subject, skipped.name, reason=skipped.reason) for skipped in estate.skipped)
     vms = tuple(_vm(placed, era) for placed in housed)
-    local = local_owners(vms, ([post.node_id for post in crew.at(role)] for role in _ARRAYS))
+    local = local_owners(vms, ([post.node_id for post in crew.at(role)] for role in _ARRAYS if crew.at(role)))
     notes = (unknown_guests_text(vms), _kept_off_text(taken, wishes))
     return Workload(
         luns=tuple(_lun(placed) for placed in housed),
@@ -132,7 +130,7 @@ def _kept_off_text(machines: Sequence[Machine], options: ImportOptions) -> Messa
     names = [machine.name for machine in machines if machine.is_powered_off]
     if options.switched_off or not names:
         return None
-    return msg("VMs that are now powered off stay in the design and are sized for: {vms}.", vms=_few(names))
+    return msg("VMs that are now powered off stay in the design and are sized for: {vms}.", vms=first_few(names))
 
 
 def _place_vms(
@@ -250,7 +248,7 @@ def _used_disk_gib(machine: Machine) -> int | None:
 def _group(placed: _PlacedVm, local: Sequence[str], index: int, crew: NodeMapping) -> ResourceGroup:
     """Prefer the VM's node, then its site; rotate the remote owners, so that a site failover spreads the load."""
     away = [post.node_id for post in crew.posts if post.role is not placed.post.role]
-    shift = index % len(away)
+    shift = index % max(len(away), 1)
     return ResourceGroup(
         id=f"group-{placed.number}",
         name=placed.name,
@@ -275,19 +273,29 @@ def _assumptions(housed: Sequence[_PlacedVm], *, own_luns: bool) -> list[Message
         )
     if unsized := [placed.name for placed in housed if placed.machine.disk_mib is None]:
         assumptions.append(
-            msg("VMs with unknown disk sizes get a {size} GiB LUN: {vms}.", size=DEFAULT_DISK_GIB, vms=_few(unsized))
+            msg(
+                "VMs with unknown disk sizes get a {size} GiB LUN: {vms}.",
+                size=DEFAULT_DISK_GIB,
+                vms=first_few(unsized),
+            )
             if own_luns
             else msg(
-                "VMs with unknown disk sizes count with {size} GiB: {vms}.", size=DEFAULT_DISK_GIB, vms=_few(unsized)
+                "VMs with unknown disk sizes count with {size} GiB: {vms}.",
+                size=DEFAULT_DISK_GIB,
+                vms=first_few(unsized),
             )
         )
     if moved := [placed.name for placed in housed if placed.machine.host not in {"", placed.post.host.name}]:
-        assumptions.append(msg("VMs of hosts beyond the node limit run on the other nodes: {vms}.", vms=_few(moved)))
+        assumptions.append(
+            msg("VMs of hosts beyond the node limit run on the other nodes: {vms}.", vms=first_few(moved))
+        )
     if unsized := [placed.name for placed in housed if not placed.machine.memory_mib]:
-        assumptions.append(msg("VMs with unknown memory get {size} MiB: {vms}.", size=USUAL_MIB, vms=_few(unsized)))
+        assumptions.append(
+            msg("VMs with unknown memory get {size} MiB: {vms}.", size=USUAL_MIB, vms=first_few(unsized))
+        )
     if unsized := [placed.name for placed in housed if not placed.machine.processors]:
         assumptions.append(
-            msg("VMs with an unknown CPU count get {n} vCPUs: {vms}.", n=DEFAULT_VCPUS, vms=_few(unsized))
+            msg("VMs with an unknown CPU count get {n} vCPUs: {vms}.", n=DEFAULT_VCPUS, vms=first_few(unsized))
         )
     if any(machine.active_mib is not None and not is_dynamic(machine) for machine in machines):
         assumptions.append(
@@ -304,14 +312,14 @@ def _current_state_assumptions(housed: Sequence[_PlacedVm]) -> Iterator[Message]
     """Yield what the design makes of suspended VMs, repeated addresses and measured peaks."""
     if suspended := [vm.name for vm in housed if vm.machine.is_suspended]:
         yield msg(
-            "Suspended VMs are included, because they need their memory once resumed: {vms}.", vms=_few(suspended)
+            "Suspended VMs are included, because they need their memory once resumed: {vms}.", vms=first_few(suspended)
         )
     if sharing := [vm for vm in housed if vm.repeated]:
         yield msg(
             "Guest addresses that repeat in the inventory ({addresses}) are taken to be in isolated networks and are "
             "left out of the address plan: {vms}.",
-            addresses=_few(list(dict.fromkeys(address for vm in sharing for address in vm.repeated))),
-            vms=_few([vm.name for vm in sharing]),
+            addresses=first_few(list(dict.fromkeys(address for vm in sharing for address in vm.repeated))),
+            vms=first_few([vm.name for vm in sharing]),
         )
     if any(vm.machine.write_mib_s is not None for vm in housed):
         yield msg(
@@ -324,14 +332,10 @@ def _dynamic_memory_assumptions(dynamic: Sequence[_PlacedVm]) -> Iterator[Messag
     if unknown := [vm.name for vm in dynamic if vm.machine.active_mib is None]:
         yield msg(
             "VMs with Dynamic Memory whose demand is unknown count with their startup memory and may need more: {vms}.",
-            vms=_few(unknown),
+            vms=first_few(unknown),
         )
     grown = (vm for vm in dynamic if has_grown(vm.machine.memory_mib or USUAL_MIB, vm.machine.active_mib))
     if unknown := [vm.name for vm in grown if not vm.machine.most_mib]:
-        yield msg("VMs whose maximum memory is unknown may grow to their demand plus 20 %: {vms}.", vms=_few(unknown))
-
-
-def _few(names: Sequence[str]) -> tuple[str | Message, ...]:
-    """Return the first few names and a count of the rest."""
-    more = len(names) - _MAX_NAMED
-    return tuple(names) if more <= 0 else (*names[:_MAX_NAMED], msg_n("{n} more", "{n} more", more))
+        yield msg(
+            "VMs whose maximum memory is unknown may grow to their demand plus 20 %: {vms}.", vms=first_few(unknown)
+        )

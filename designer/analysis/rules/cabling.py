@@ -86,7 +86,8 @@ def vm_traffic_without_redundancy(design: Design) -> Iterator[Observation]:
     for node in design.nodes:
         if node.ports:
             awaits_switch = _hangs_on_lone_switch(design, node) and any(port.switch for port in node.team)
-            teams[node.id] = [port for port in node.team if port.switch or awaits_switch]
+            # A collected cluster has ports but no switches, so its cables are not known.
+            teams[node.id] = [port for port in node.team if port.switch or awaits_switch or not design.switches]
     if short := tuple(node for node, ports in teams.items() if len(ports) <= 1):
         text = msg(
             "The virtual switch of {nodes} has fewer than two cabled ports, so VM traffic has no second path.",

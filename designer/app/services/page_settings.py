@@ -18,7 +18,7 @@ from PySide6.QtWidgets import QAbstractButton, QLineEdit, QStackedWidget, QTabBa
 if TYPE_CHECKING:
     from designer.app.services.saved_view import SavedView
     from designer.base.texts import Language
-    from designer.importing.as_built.collected import CollectedCluster
+    from designer.importing.collected.file import CollectedCluster
     from designer.model.view import View
     from designer.report.profile import Profile
 

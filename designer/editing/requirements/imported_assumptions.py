@@ -226,6 +226,8 @@ _ABOUT_IMPORTED_CLUSTER: dict[str, _Condition] = {
     r"Unless the inventory specifies them, arrays": _has_default_storage_and_links,
     r"The networks and the links between the sites are those of a new design": _has_default_links,
     r"The inventory does not describe the volumes, .* a copy at each site": _has_only_replicated_vms,
+    r"Windows cannot see which volumes are replicated": _has_only_replicated_vms,
+    r"Windows cannot see the links between the sites": _has_default_links,
     r"The inventory does not describe the volumes,": _has_only_synchronous_mirrors,
     r"The inventory does not say whether the arrays have a mediator,": _lacks_mediator,
     r"Each VM has one dedicated LUN,": _has_own_replicated_luns,
@@ -258,6 +260,7 @@ _ABOUT_ANY_VARIANT: dict[str, _Condition] = {
     r"VMs with unknown disk sizes" + _VMS: partial(_all_named_vms, lambda vm: SizeKind.DISK in vm.assumed_sizes),
     r"VMs with Dynamic Memory whose demand is unknown" + _VMS: partial(_all_named_vms, _lacks_demand),
     r"VMs whose maximum memory is unknown" + _VMS: partial(_all_named_vms, _has_estimated_maximum),
+    r"These VMs are on none of the cluster's volumes" + _VMS: partial(_all_named_vms, lambda vm: not vm.luns),
     r"(Suspended VMs are|VMs that are now powered off)" + _VMS: partial(_all_named_vms, lambda _: True),
 }
 """The sentences on the workload and on parts that any variant may have."""

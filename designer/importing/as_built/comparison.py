@@ -1,19 +1,24 @@
 """Compare a design with the collected cluster: settings, nodes, networks and storage."""
 
 from collections.abc import Iterable, Iterator
-from ipaddress import ip_network
 
 from designer.base.texts import msg
 from designer.importing.as_built.checks import Check, CheckTopic, ElementChecker
-from designer.importing.as_built.collected import CollectedCluster, CollectedProperties
 from designer.importing.as_built.host_checks import host_checks
 from designer.importing.as_built.workload_checks import workload_checks
+from designer.importing.collected.file import (
+    ISOLATION,
+    REPLICATION_MODES,
+    TRANSPORTS,
+    CollectedCluster,
+    CollectedProperties,
+    subnet_of,
+)
+from designer.importing.names import short_name
 from designer.importing.processors import era_of
-from designer.importing.readers.host_names import short_name
-from designer.importing.readers.hyperv import REPLICATION_MODES
 from designer.infrastructure.storage.lookup import kind_of, pool_of
 from designer.infrastructure.storage.racks import is_site_aware
-from designer.model.addresses import Subnet, addresses_in
+from designer.model.addresses import addresses_in
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.era import Era, facts
@@ -21,21 +26,11 @@ from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.field_labels import field_label
 from designer.model.link import NetworkRole
 from designer.model.node import HostSize, Node
-from designer.model.policy import Isolation, MigrationTransport, QuorumMode
+from designer.model.policy import QuorumMode
 from designer.planning.network.hosts import cluster_role, cluster_subnets
 from designer.resilience.network import migration_options
 from designer.resilience.network.migration_path import migration_order
 
-_WITNESSES = {"cloud": QuorumMode.NODE_AND_CLOUD, "share": QuorumMode.NODE_AND_FILE_SHARE}
-_ISOLATION = {
-    **dict.fromkeys(("1", "IsolateOnSpecialHeartbeat"), Isolation.KNOWN_REASON),
-    **dict.fromkeys(("2", "AlwaysIsolate"), Isolation.ALWAYS),
-}
-_TRANSPORTS = {
-    "TCPIP": MigrationTransport.TCP,
-    "Compression": MigrationTransport.COMPRESSION,
-    "SMB": MigrationTransport.SMB,
-}
 _NETWORK_USES = {0: msg("none"), 1: msg("Cluster only"), 3: msg("Cluster and client")}
 
 
@@ -68,7 +63,7 @@ def _cluster(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     )
     registers = collected.access_point.flag("RegisterAllProvidersIP")
     yield of.flag("RegisterAllProvidersIP", designed=point.register_all_addresses, built=registers)
-    yield of.value(msg("Quorum"), cluster.quorum.mode, _quorum_mode(collected.quorum), name_of_choice)
+    yield of.value(msg("Quorum"), cluster.quorum.mode, collected.quorum_mode, name_of_choice)
     if cluster.quorum.mode is not QuorumMode.NODE_MAJORITY:
         yield of.word(msg("Witness"), "Online", collected.quorum.text("WitnessState"))
     if _is_since(design, Era.W2012):
@@ -91,7 +86,7 @@ def _since_2016(design: Design, of: ElementChecker, seen: CollectedProperties) -
     if is_site_aware(design):
         site = (seen.text("PreferredSite") or "") if "PreferredSite" in seen.properties else None
         yield of.word(field_label("preferred_site"), design.name_of(preferred) if preferred else "", site)
-    isolation = _ISOLATION.get(seen.text("ResiliencyLevel") or "")
+    isolation = ISOLATION.get(seen.text("ResiliencyLevel") or "")
     yield of.value(field_label("isolation"), resiliency.isolation, isolation, name_of_choice)
     yield of.time(field_label("period_s"), resiliency.period_s, seen.number("ResiliencyDefaultPeriod"), unit_ms=1000)
     threshold = seen.number("QuarantineThreshold")
@@ -100,14 +95,6 @@ def _since_2016(design: Design, of: ElementChecker, seen: CollectedProperties) -
     if migration_options.cluster_facts(design).cluster_limits_migrations:
         parallel = migration_options.parallel_migrations(design)
         yield of.value(field_label("parallel"), parallel, seen.number("MaximumParallelMigrations"))
-
-
-def _quorum_mode(quorum: CollectedProperties) -> QuorumMode | None:
-    if quorum.text("QuorumType") is None:
-        return None
-    words = f"{quorum.text('QuorumType')} {quorum.text('QuorumResource')}".casefold()
-    modes = {**_WITNESSES, "diskonly": QuorumMode.DISK_ONLY, "disk": QuorumMode.NODE_AND_DISK}
-    return next((mode for word, mode in modes.items() if word in words), QuorumMode.NODE_MAJORITY)
 
 
 def _by_host(items: Iterable[CollectedProperties] | None) -> dict[str, CollectedProperties]:
@@ -149,15 +136,8 @@ def _host(design: Design, node: Node, of: ElementChecker, host: CollectedPropert
         parallel = migration_options.parallel_migrations(design)
         yield of.value(field_label("parallel"), parallel, host.number("MaximumVirtualMachineMigrations"))
     if version.migration_transports:
-        transport = _TRANSPORTS.get(host.text("VirtualMachineMigrationPerformanceOption") or "")
+        transport = TRANSPORTS.get(host.text("VirtualMachineMigrationPerformanceOption") or "")
         yield of.value(field_label("transport"), migration_options.transport_of(design), transport, name_of_choice)
-
-
-def _subnet(network: CollectedProperties) -> Subnet | None:
-    try:
-        return ip_network(f"{network.text('Address')}/{network.text('AddressMask')}", strict=False)
-    except ValueError:
-        return None
 
 
 def _networks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
@@ -167,12 +147,12 @@ def _networks(design: Design, collected: CollectedCluster) -> Iterator[Check]:
     for network_id, subnets in cluster_subnets(design).items():
         network = design.network(network_id)
         of = ElementChecker(CheckTopic.NETWORKS, network.name)
-        parts = [part for part in left if _subnet(part) in subnets or part.name.casefold() == network.name.casefold()]
+        parts = [part for part in left if subnet_of(part) in subnets or part.name.casefold() == network.name.casefold()]
         left = [part for part in left if part not in parts]
         if not parts:
             yield of.exists(built=None if collected.networks is None else False)
-        elif subnets and all(map(_subnet, parts)):
-            yield of.names(field_label("subnet"), map(str, subnets), (str(_subnet(part)) for part in parts))
+        elif subnets and all(map(subnet_of, parts)):
+            yield of.names(field_label("subnet"), map(str, subnets), (str(subnet_of(part)) for part in parts))
         use = cluster_role(network)
         for part in parts:
             yield of.value(msg("Cluster use"), use, part.number("Role"), lambda use: _NETWORK_USES.get(use, str(use)))
@@ -208,8 +188,7 @@ def _storage(design: Design, collected: CollectedCluster) -> Iterator[Check]:
             left.remove(shared)
             yield of.capacity(msg("Size"), lun.r1.size_gib * 1024, shared.size_mib("Size"))
         yield from _protection(design, lun, of, collected)
-    # Storage Spaces Direct creates a volume of its own for performance history.
-    unplanned = (volume for volume in left if "ClusterPerformanceHistory" not in volume.name)
+    unplanned = (volume for volume in left if not volume.is_performance_history)
     yield from (
         ElementChecker(CheckTopic.STORAGE, volume.name).exists(designed=False, built=True) for volume in unplanned
     )

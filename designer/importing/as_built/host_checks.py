@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator
 from designer.base.texts import msg
 from designer.base.units import percent_text, rate_text
 from designer.importing.as_built.checks import Check, CheckTopic, ElementChecker, Text
-from designer.importing.as_built.collected import CollectedCluster, CollectedProperties
-from designer.importing.readers.host_names import short_name
+from designer.importing.collected.file import CollectedCluster, CollectedProperties
+from designer.importing.names import short_name
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.switch import Teaming
@@ -40,7 +40,7 @@ def show_vlan(vlan: int) -> Text:
 
 
 def _on(node: Node, items: Iterable[CollectedProperties] | None) -> list[CollectedProperties]:
-    return [item for item in items or () if short_name(item.text("ComputerName") or "") == short_name(node.name)]
+    return [item for item in items or () if item.computer == short_name(node.name)]
 
 
 def _ports(design: Design, host: HostNetwork, adapters: dict[str, CollectedProperties]) -> Iterator[Check]:

@@ -6,21 +6,19 @@ from designer.base.grouping import group_by
 from designer.base.texts import msg
 from designer.base.units import memory_text, percent_text
 from designer.importing.as_built.checks import Check, CheckTopic, ElementChecker, Text
-from designer.importing.as_built.collected import CollectedCluster, CollectedProperties
 from designer.importing.as_built.host_checks import show_vlan
-from designer.importing.readers.host_names import short_name
-from designer.importing.readers.hyperv import PRIORITIES
+from designer.importing.collected.file import PRIORITIES, RESTART_ACTIONS, CollectedCluster, CollectedProperties
+from designer.importing.names import short_name
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
 from designer.model.labels.field_labels import field_label
 from designer.model.tiers import start_priority
 from designer.model.vm_devices import devices_in
-from designer.model.workload import ResourceGroup, RestartAction, VirtualMachine
+from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.hosts import vm_vlans
 
 _UNSET = 0xFFFFFFFF
 """The cluster's value for a group setting that is left to its default."""
-_RESTART_ACTIONS = {0: RestartAction.NONE, 1: RestartAction.RESTART, 2: RestartAction.FAIL_OVER}
 _MS_PER_HOUR = 3_600_000
 
 
@@ -90,7 +88,7 @@ def _group(design: Design, group: ResourceGroup, of: ElementChecker, seen: Colle
     yield of.time(field_label("failover_period_h"), group.failover_period_h, period, unit_ms=_MS_PER_HOUR)
     if vm.is_vm:
         policy, code = group.vm_resource, seen.number("RestartAction")
-        action = None if code is None else _RESTART_ACTIONS.get(code)
+        action = None if code is None else RESTART_ACTIONS.get(code)
         yield of.value(field_label("restart_action"), policy.restart_action, action, name_of_choice)
         yield of.value(field_label("restart_threshold"), policy.restart_threshold, seen.number("RestartThreshold"))
         yield of.time(field_label("restart_period_ms"), policy.restart_period_ms, seen.number("RestartPeriod"))

@@ -9,6 +9,7 @@ from itertools import starmap
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg_n
 from designer.importing.inventory import Host, Inventory
+from designer.importing.names import short_name
 
 _NUMBER = re.compile(r"\d+")
 _PLACES: tuple[Callable[[Host], object], ...] = (
@@ -17,12 +18,6 @@ _PLACES: tuple[Callable[[Host], object], ...] = (
     lambda host: host.datacenter,
 )
 """Ways to group hosts, the narrowest first; a sheet may lack either column."""
-
-
-def short_name(name: str) -> str:
-    """Strip the domain and the letter case; an IP address stays whole."""
-    label = name.split(".", maxsplit=1)[0]
-    return name if label.isdigit() else label.casefold()
 
 
 def _with_one_spelling(estate: Inventory) -> Inventory:

@@ -17,8 +17,8 @@ from msgspec import Struct
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
 from designer.importing.inventory import Inventory, Machine, Skipped, Subject
+from designer.importing.names import short_name
 from designer.importing.parsing.table import InventoryRow, plain_head
-from designer.importing.readers.host_names import short_name
 
 REPEATED = msg("listed more than once")
 _MOST_COMPARED = 50

@@ -13,6 +13,7 @@ from designer.importing.column_mapping import Field
 from designer.importing.devices import generation_of, networks_of
 from designer.importing.inventory import Machine, Skipped, Subject
 from designer.importing.memory import USUAL_MIB, has_grown, may_grow
+from designer.importing.names import short_name
 from designer.importing.parsing.console_tables import is_cut_off
 from designer.importing.parsing.heading_words import ColumnResource, words_of
 from designer.importing.parsing.headings import GUEST
@@ -30,7 +31,6 @@ from designer.importing.parsing.table import (
 )
 from designer.importing.parsing.text_lists import Listing
 from designer.importing.readers import vsphere
-from designer.importing.readers.host_names import short_name
 from designer.importing.readers.list_columns import MappedTable, map_table
 from designer.importing.readers.repeats import REPEATED, Namesakes, VmListing, copies_in, may_be_same, replica_role
 from designer.importing.readers.unread_sizes import unread_sizes
@@ -50,13 +50,6 @@ _IS_DYNAMIC = {"dynamic": True, "dynamicka": True, "static": False, "staticka": 
 
 _RowPlace = tuple[int, tuple[str, ...]]
 """The number of a row's table, and the name of its disk if it has one."""
-
-
-class GroupSettings(Struct, frozen=True):
-    """VM settings taken from its cluster group."""
-
-    priority: StartPriority | None = None
-    apart: tuple[str, ...] = ()
 
 
 class _Memory(Struct, frozen=True):
@@ -89,14 +82,6 @@ class Guests:
         return (
             (msg("Sizes without a unit are read as GB or MB depending on their magnitude."),) if self.is_guessed else ()
         )
-
-    def in_groups(self, groups: Mapping[str, GroupSettings]) -> tuple[Machine, ...]:
-        """Return the VMs with the settings of their groups, which are keyed by VM id or by name."""
-        grouped = (
-            (vm, groups.get(vm.key.casefold()) or groups.get(vm.name.casefold(), GroupSettings()))
-            for vm in self.machines.values()
-        )
-        return tuple(replace(vm, priority=group.priority or vm.priority, apart=group.apart) for vm, group in grouped)
 
 
 @dataclass(slots=True)

@@ -17,16 +17,17 @@ function Add-WindowsFeature { [CmdletBinding()] param([string[]] $Name)
 function New-Item { [CmdletBinding()] param([string] $Path, [string] $ItemType, [switch] $Force) $Lab.Folders += @($Path) }
 function Get-CimInstance { [CmdletBinding()] param([string] $ClassName, [string] $ComputerName, [string] $Filter, [string] $Namespace)
     if ($ClassName -eq 'MSFT_StoragePool') { return @{ CimInstanceProperties = @{ Version = @{ Value = 29 } } } }
+    if ($ClassName -eq 'MSCluster_Resource') { return }
     if ($Lab['IsWinRmClosed']) { throw 'WinRM cannot complete the operation.' }
     $server = server $ComputerName
     switch ($ClassName) {
         Win32_Processor { 1..$server.Sockets | ForEach-Object { [pscustomobject] @{ Name = 'Intel Xeon'; NumberOfCores = $server.Cores } } }
         Win32_OperatingSystem { [pscustomobject] @{ Caption = $server.Caption } }
         Win32_ComputerSystem { [pscustomobject] @{ Manufacturer = 'Mock'; Model = 'Server' } }
-        Win32_NetworkAdapter { [pscustomobject] @{ Speed = 10000000000 } }
         default { throw "There is no class $ClassName." }
     }
 }
+function Get-CimAssociatedInstance { [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject, [string] $ResultClassName) }
 
 function Get-VMHost { [CmdletBinding()] param([string] $ComputerName) [pscustomobject] (server $ComputerName).VMHost }
 function Set-VMHost {

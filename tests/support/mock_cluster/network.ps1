@@ -103,9 +103,9 @@ function Set-VMNetworkAdapterTeamMapping { [CmdletBinding()] param([switch] $Man
 }
 function Get-VMNetworkAdapterTeamMapping { [CmdletBinding()] param($VMNetworkAdapter) [pscustomobject] @{ NetAdapterName = $VMNetworkAdapter.Adapter.MappedTo } }
 
-function Get-NetAdapter { [CmdletBinding()] param([string] $CimSession, [string[]] $Name)
+function Get-NetAdapter { [CmdletBinding()] param([string] $CimSession, [string[]] $Name, [switch] $Physical)
     if ($Lab['IsWinRmClosed']) { throw 'WinRM cannot complete the operation.' }
-    adapters $Name $CimSession
+    adapters $Name $CimSession | Where-Object { -not $Physical -or $_.Name -notlike 'vEthernet*' }
 }
 function Set-NetAdapter { [CmdletBinding(SupportsShouldProcess)] param([string] $Name, [int] $VlanID) (restarted (unteamed $Name)).VlanID = $VlanID }
 function Get-NetAdapterAdvancedProperty { [CmdletBinding()] param([string[]] $Name, [string] $RegistryKeyword, [string] $CimSession)

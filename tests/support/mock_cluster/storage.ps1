@@ -8,6 +8,7 @@ function Initialize-Disk { [CmdletBinding()] param([int] $Number, [ValidateSet('
     (numbered $Number).Style = $PartitionStyle
 }
 function Get-Disk { [CmdletBinding()] param([int] $Number, [string] $CimSession, [Parameter(ValueFromPipeline)] $VirtualDisk)
+    if (-not $VirtualDisk -and -not $PSBoundParameters.ContainsKey('Number')) { return }
     $lun = $VirtualDisk ? (find $Luns $VirtualDisk.FriendlyName 'The disk') : (numbered $Number)
     @{ Number = $lun.Number; PartitionStyle = $lun.Style ?? 'RAW' }
 }
@@ -47,7 +48,8 @@ function Enable-ClusterStorageSpacesDirect { [CmdletBinding()] param([string] $P
     $sites = $Nodes.Where({ siteOf $_ }) | Group-Object { siteOf $_ }
     $script:Pool = $sites ? $sites.ForEach({ [pscustomobject] @{ Name = "<POOL of $($_.Name)>"; Site = $_.Group[0].Site } }) : [Named] @{ Name = $PoolFriendlyName }
 }
-function Get-StoragePool { [CmdletBinding()] param([string] $FriendlyName) find @($Pool) ($FriendlyName ? $FriendlyName : $null) 'The pool' }
+function Get-StorageNode { [CmdletBinding()] param() }
+function Get-StoragePool { [CmdletBinding()] param([string] $FriendlyName, [bool] $IsPrimordial) find @($Pool) ($FriendlyName ? $FriendlyName : $null) 'The pool' }
 function Set-StoragePool { [CmdletBinding()] param([string] $FriendlyName, [string] $NewFriendlyName) (Get-StoragePool $FriendlyName).Name = $NewFriendlyName }
 function Update-StoragePool { [CmdletBinding()] param([string] $FriendlyName) $null = Get-StoragePool $FriendlyName }
 function Get-StorageJob { [CmdletBinding()] param() $Luns.Where({ $_.State -eq 'SyncInProg' }).ForEach({ "$($_.Name)-Repair" }) }
@@ -107,7 +109,7 @@ function Get-StorageScaleUnit { [CmdletBinding()] param([string] $FriendlyName)
     since 2019 $PSBoundParameters FriendlyName
     (scaleUnits).Where({ $_.FriendlyName -eq $FriendlyName })
 }
-function Get-PhysicalDisk { [CmdletBinding()] param() @{ OperationalStatus = $Lab['InMaintenance'] ? 'In Maintenance Mode' : 'OK' } }
+function Get-PhysicalDisk { [CmdletBinding()] param([Parameter(ValueFromPipeline)] $StoragePool) @{ OperationalStatus = $Lab['InMaintenance'] ? 'In Maintenance Mode' : 'OK' } }
 function Enable-StorageMaintenanceMode { [CmdletBinding()] param([Parameter(Mandatory, ValueFromPipeline)] $InputObject)
     process {
         if ((Get-ClusterNode $InputObject.FriendlyName).State -ne 'Paused') { throw 'Drain the node first.' }

@@ -212,7 +212,7 @@ def test_a_share_on_a_vm_of_the_cluster_is_at_the_site_of_that_vm(tmp_path: Path
         "FS01",
         "Brno",
     )
-    assert set(unknowns_of(design)) == {Unknown.STORAGE}
+    assert not unknowns_of(design)
 
 
 def test_any_other_share_leaves_the_loss_of_a_site_unknown_until_it_is_placed(tmp_path: Path) -> None:

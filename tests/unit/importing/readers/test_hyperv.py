@@ -100,7 +100,7 @@ def test_the_collectors_file_reports_hosts_sites_witness_and_machines(encoding):
     assert (sql.memory.startup_mib, sql.memory.minimum_mib, sql.memory.demand_mib) == (8192, 512, 6144)
     assert (sql.priority, web.priority) == (StartPriority.HIGH, StartPriority.MEDIUM)
     assert [group.anti_affinity for group in design.groups] == [("sql", "dc"), ()]
-    assert [lun.r1.size_gib for lun in design.luns] == [127, 127]
+    assert [vm.disk_gib for vm in design.vms] == [127, 127]
     assert {line.name: str(line.reason) for line in draft.skipped} == {"web": "powered off"}
 
 
@@ -188,11 +188,11 @@ def test_a_campus_cluster_keeps_its_racks_and_pool(disks, copies):
     assert set(unknowns_of(design)) == {Unknown.HOST_DRIVES, Unknown.WITNESS_LOCATION}
 
 
-def test_a_pool_in_one_rack_is_replaced_with_a_warning():
-    draft = drafted(campus(racks="AAAA"))
+def test_a_pool_in_one_rack_is_a_single_site():
+    design = drafted(campus(racks="AAAA")).design
 
-    assert draft.design.pool is None
-    assert "not in two racks" in str(draft.warnings[0])
+    assert design.is_single_site
+    assert (len(design.nodes), len(design.pools), design.arrays) == (4, 1, ())
 
 
 def test_a_host_that_did_not_answer_is_reported_with_its_vms():

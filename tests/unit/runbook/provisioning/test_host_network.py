@@ -5,8 +5,8 @@ import json
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.importing.as_built.collected import read_collected
 from designer.importing.as_built.host_checks import host_checks
+from designer.importing.collected.file import read_collected
 from designer.importing.parsing.contents import Contents
 from designer.model.design import Design
 from designer.model.era import Era

@@ -1,0 +1,181 @@
+"""Give a design the collected cluster networks, and its nodes their ports, teams and adapters.
+
+Windows has one cluster network for each subnet. A design has one network for both sites, with a subnet at each. So two
+cluster networks become one if each is at a single site and both have the same use, such as 10.1.0.0/24 in Praha and
+10.2.0.0/24 in Brno for management. Windows cannot see switches, so the ports have no cables.
+"""
+
+from collections.abc import Sequence
+from ipaddress import ip_interface
+
+from msgspec import Struct
+
+from designer.importing.collected.file import CollectedProperties, subnet_of, with_readings
+from designer.importing.collected.matching import MatchedCluster
+from designer.model.addresses import Subnet
+from designer.model.design import Design
+from designer.model.link import Network, NetworkRole
+from designer.model.node import Nic, Node
+from designer.model.switch import Port, Teaming
+from designer.planning.replaced_parts import with_parts
+
+_CLUSTER_ONLY, _CLUSTER_AND_CLIENT = 1, 3
+_MAX_PORT_NAME, _MAX_PORTS = 40, 32
+_DEFAULT_ROUTES = frozenset({"0.0.0.0/0", "::/0"})
+_TEAMING = {"SET": Teaming.SET, "LBFO": Teaming.LBFO}
+
+
+class _ClusterNetwork(Struct, frozen=True):
+    """A network as Windows lists it, with the adapter that each node has in its subnet."""
+
+    seen: CollectedProperties
+    subnet: Subnet | None
+    adapters: dict[str, CollectedProperties]
+    sites: frozenset[str]
+
+    @property
+    def use(self) -> tuple[int | None, bool | None]:
+        return self.seen.number("Role"), self.seen.flag("LiveMigration")
+
+    @property
+    def aliases(self) -> set[str]:
+        return {adapter.name for adapter in self.adapters.values()}
+
+
+def with_collected_networks(design: Design, matched: MatchedCluster) -> Design:
+    """Return the design with the networks that the cluster uses. If the file has none, the design keeps its own."""
+    listed = [_located(design, seen, matched) for part in matched.collected.parts for seen in part.used_networks]
+    if not listed:
+        return design
+    pairs = {f"net-{number}": pair for number, pair in enumerate(_paired(design, listed), start=1)}
+    networks = tuple(_network(design, key, pair, matched) for key, pair in pairs.items())
+    # Between two clusters, only the networks with a route cross the link.
+    carried = tuple(net.id for net in networks if design.replica is None or NetworkRole.MANAGEMENT in net.roles)
+    return with_parts(
+        design,
+        networks=networks,
+        nodes=tuple(_node(node, pairs, matched) for node in design.nodes),
+        network_links=tuple(link.evolve(networks=carried) for link in design.network_links),
+    )
+
+
+def _located(design: Design, seen: CollectedProperties, matched: MatchedCluster) -> _ClusterNetwork:
+    subnet, adapters = subnet_of(seen), {}
+    for part in matched.collected.parts:
+        for adapter in part.adapters or ():
+            if (node_id := matched.node_ids.get(adapter.computer)) and _addresses_in(subnet, adapter):
+                adapters[node_id] = adapter
+    return _ClusterNetwork(seen, subnet, adapters, frozenset(design.node(key).site for key in adapters))
+
+
+def _addresses_in(subnet: Subnet | None, adapter: CollectedProperties) -> list[str]:
+    addresses = []
+    for text in adapter.names("Addresses") or ():
+        try:
+            address = ip_interface(text).ip
+        except ValueError:
+            continue
+        if subnet is not None and address in subnet:
+            addresses.append(str(address))
+    return addresses
+
+
+def _paired(design: Design, listed: Sequence[_ClusterNetwork]) -> list[tuple[_ClusterNetwork, ...]]:
+    """Join each network of the primary site with its twin at the secondary, if possible one with the same adapter."""
+    primary = {design.sites[0].id}
+    remote = [network for network in listed if network.sites and network.sites.isdisjoint(primary)]
+    pairs: list[tuple[_ClusterNetwork, ...]] = []
+    for network in [network for network in listed if network not in remote]:
+        twins = [twin for twin in remote if twin.use == network.use] if network.sites == primary else []
+        twin = next((twin for twin in twins if twin.aliases & network.aliases), next(iter(twins), None))
+        if twin is None:
+            pairs.append((network,))
+        else:
+            remote.remove(twin)
+            pairs.append((network, twin))
+    return pairs + [(network,) for network in remote]
+
+
+def _network(design: Design, network_id: str, pair: Sequence[_ClusterNetwork], matched: MatchedCluster) -> Network:
+    first = pair[0]
+    cluster_role, migrates = first.use
+    is_for_clients = cluster_role == _CLUSTER_AND_CLIENT
+    has_cluster_only = any(seen.number("Role") == _CLUSTER_ONLY for seen in matched.collected.used_networks)
+    roles = [NetworkRole.CLIENT, NetworkRole.MANAGEMENT] if is_for_clients else []
+    # Windows prefers a network without clients for its own traffic.
+    if not is_for_clients or not has_cluster_only:
+        roles.append(NetworkRole.HEARTBEAT)
+        if any(lun.csv for lun in design.luns):
+            roles.append(NetworkRole.CSV)
+        if design.pools:
+            roles.append(NetworkRole.STORAGE)
+    # Until an administrator excludes a network, live migration may use it.
+    if migrates is not False:
+        roles.append(NetworkRole.LIVE_MIGRATION)
+
+    adapter = next(iter(first.adapters.values()), CollectedProperties())
+    is_at_one_site = len(first.sites) == 1 and not design.is_single_site
+    subnets = ["" if matched.hides_names or part.subnet is None else str(part.subnet) for part in pair]
+    network = Network(
+        id=network_id,
+        name=matched.name(first.seen.name, network_id.upper()),
+        roles=tuple(roles),
+        gateway=is_for_clients or not _DEFAULT_ROUTES.isdisjoint(adapter.names("Routes") or ()),
+        stretched=design.replica is None and not (is_at_one_site and len(pair) > 1),
+    )
+    return with_readings(
+        network,
+        subnet=subnets[0],
+        secondary_subnet=subnets[1] if len(pair) > 1 else None,
+        vlan=adapter.number("VlanId"),
+        mtu=adapter.number("Mtu"),
+    )
+
+
+def _node(node: Node, pairs: dict[str, tuple[_ClusterNetwork, ...]], matched: MatchedCluster) -> Node:
+    """A node whose adapters were not read is taken to be on every network."""
+    computer = next((key for key, node_id in matched.node_ids.items() if node_id == node.id), "")
+    part = next((part for part in matched.collected.parts if part.ports_of(computer)), matched.collected)
+    teams = [team for team in part.teams or () if team.computer == computer]
+    members = {name for team in teams for name in team.names("Members") or ()}
+    own = {
+        key: (network.subnet, network.adapters[node.id])
+        for key, pair in pairs.items()
+        for network in pair
+        if node.id in network.adapters
+    }
+    addressed = {adapter.name for _, adapter in own.values()}
+
+    # A virtual switch without a team has one port, which is one without an address.
+    seen_ports = part.ports_of(computer)[:_MAX_PORTS]
+    if not members and any(adapter.flag("IsVirtual") for _, adapter in own.values()):
+        members = {port.name for port in seen_ports if not port.names("Addresses")}
+        members = set(sorted(members)[:1])
+    ports = {}
+    for number, seen in enumerate(seen_ports, start=1):
+        if own and seen.name in members | addressed:
+            fits = len(seen.name) <= _MAX_PORT_NAME
+            name = matched.name(seen.name if fits else None, f"Port {number}")
+            ports[seen.name] = with_readings(
+                Port(name=name, teamed=seen.name in members), rate_mbit=seen.number("Mbit")
+            )
+
+    usual_mbit = max((nic.rate_mbit for nic in node.nics), default=None)
+    cluster_addresses = _cluster_addresses(matched)
+    nics = []
+    for key in own or pairs:
+        subnet, adapter = own.get(key, (None, CollectedProperties()))
+        port = ports.get(adapter.name) or ports.get(adapter.text("MappedTo") or "")
+        # The node that owns the cluster's name has that address too.
+        addresses = [address for address in _addresses_in(subnet, adapter) if address not in cluster_addresses]
+        address = addresses[0] if addresses and not matched.hides_names else ""
+        nic = Nic(network=key, port=port.name if port else "", address=address)
+        nics.append(
+            with_readings(nic, rate_mbit=ports[adapter.name].rate_mbit if adapter.name in ports else usual_mbit)
+        )
+    teaming = next((_TEAMING.get(team.text("Kind") or "") for team in teams), None)
+    return node.evolve(nics=tuple(nics), ports=tuple(ports.values()), teaming=teaming or node.teaming)
+
+
+def _cluster_addresses(matched: MatchedCluster) -> list[str]:
+    return [address for part in matched.collected.parts for address in part.access_point.names("Addresses") or ()]
