@@ -38,6 +38,8 @@ def inventory_of(collected: CollectedCluster) -> Inventory:
         hosts = [replace(host, site=host.site or collected.name or host.name) for host in own_hosts] + standby_hosts
         listed = [vm for vm in listed if vm.computer not in at_standby] + list(standby.vms or ())
         facts = replace(facts, primary_hosts=frozenset(host.name for host in own_hosts))
+        if not collected.nodes:
+            facts = replace(facts, witness=WitnessPlace.NONE)
     elif collected.is_at_one_site:
         facts = replace(facts, primary_hosts=frozenset(host.name for host in hosts))
 

@@ -26,6 +26,14 @@ class MatchedCluster(Struct, frozen=True):
         """Return the id of the host's node; None if the host was not imported."""
         return self.node_ids.get(short_name(host_name or ""))
 
+    def host_of(self, node_id: str) -> tuple[CollectedCluster, str]:
+        """Return the cluster that lists the node's host, and the host's short name; empty for a planned node."""
+        computer = next((name for name, own_id in self.node_ids.items() if own_id == node_id), "")
+        for part in reversed(self.collected.parts):
+            if any(short_name(host.name) == computer for host in (*(part.hosts or ()), *(part.nodes or ()))):
+                return part, computer
+        return self.collected, computer
+
     def name(self, collected_name: str | None, neutral_name: str, most: int = _MAX_NAME) -> str:
         """Return the collected name, unless there is none or names are hidden."""
         return neutral_name if self.hides_names else sanitize_name(collected_name or "", most) or neutral_name

@@ -6,7 +6,8 @@ cluster networks become one if each is at a single site and both have the same u
 """
 
 from collections.abc import Sequence
-from ipaddress import ip_interface
+from contextlib import suppress
+from ipaddress import IPv4Interface, IPv6Interface, ip_interface
 
 from msgspec import Struct
 
@@ -46,7 +47,8 @@ def with_collected_networks(design: Design, matched: MatchedCluster) -> Design:
     """Return the design with the networks that the cluster uses. If the file has none, the design keeps its own."""
     listed = [_located(design, seen, matched) for part in matched.collected.parts for seen in part.used_networks]
     if not listed:
-        return design
+        return design.evolve(nodes=tuple(_with_ports(node, (), matched) for node in design.nodes))
+    listed += _of_single_standby(design, listed, matched)
     pairs = {f"net-{number}": pair for number, pair in enumerate(_paired(design, listed), start=1)}
     networks = tuple(_network(design, key, pair, matched) for key, pair in pairs.items())
     # Between two clusters, only the networks with a route cross the link.
@@ -68,16 +70,33 @@ def _located(design: Design, seen: CollectedProperties, matched: MatchedCluster)
     return _ClusterNetwork(seen, subnet, adapters, frozenset(design.node(key).site for key in adapters))
 
 
-def _addresses_in(subnet: Subnet | None, adapter: CollectedProperties) -> list[str]:
-    addresses = []
+def _of_single_standby(
+    design: Design, listed: Sequence[_ClusterNetwork], matched: MatchedCluster
+) -> list[_ClusterNetwork]:
+    """A standby host has no cluster networks. Its adapter is on the network whose nodes give theirs the same name."""
+    standby = matched.collected.drawn_standby
+    if standby is None or standby.nodes:
+        return []
+    twins = []
+    for adapter in standby.adapters or ():
+        node_id, interfaces = matched.node_ids.get(adapter.computer), _interfaces(adapter)
+        network = next((network for network in listed if adapter.name in network.aliases), None)
+        if node_id and interfaces and network and node_id not in network.adapters:
+            sites = frozenset({design.node(node_id).site})
+            twins.append(_ClusterNetwork(network.seen, interfaces[0].network, {node_id: adapter}, sites))
+    return twins
+
+
+def _interfaces(adapter: CollectedProperties) -> list[IPv4Interface | IPv6Interface]:
+    interfaces = []
     for text in adapter.names("Addresses") or ():
-        try:
-            address = ip_interface(text).ip
-        except ValueError:
-            continue
-        if subnet is not None and address in subnet:
-            addresses.append(str(address))
-    return addresses
+        with suppress(ValueError):
+            interfaces.append(ip_interface(text))
+    return [interface for interface in interfaces if not interface.is_link_local]
+
+
+def _addresses_in(subnet: Subnet | None, adapter: CollectedProperties) -> list[str]:
+    return [str(interface.ip) for interface in _interfaces(adapter) if subnet is not None and interface.ip in subnet]
 
 
 def _paired(design: Design, listed: Sequence[_ClusterNetwork]) -> list[tuple[_ClusterNetwork, ...]]:
@@ -134,48 +153,56 @@ def _network(design: Design, network_id: str, pair: Sequence[_ClusterNetwork], m
 
 def _node(node: Node, pairs: dict[str, tuple[_ClusterNetwork, ...]], matched: MatchedCluster) -> Node:
     """A node whose adapters were not read is taken to be on every network."""
-    computer = next((key for key, node_id in matched.node_ids.items() if node_id == node.id), "")
-    part = next((part for part in matched.collected.parts if part.ports_of(computer)), matched.collected)
-    teams = [team for team in part.teams or () if team.computer == computer]
-    members = {name for team in teams for name in team.names("Members") or ()}
-    own = {
-        key: (network.subnet, network.adapters[node.id])
-        for key, pair in pairs.items()
-        for network in pair
-        if node.id in network.adapters
-    }
-    addressed = {adapter.name for _, adapter in own.values()}
-
-    # A virtual switch without a team has one port, which is one without an address.
-    seen_ports = part.ports_of(computer)[:_MAX_PORTS]
-    if not members and any(adapter.flag("IsVirtual") for _, adapter in own.values()):
-        members = {port.name for port in seen_ports if not port.names("Addresses")}
-        members = set(sorted(members)[:1])
-    ports = {}
-    for number, seen in enumerate(seen_ports, start=1):
-        if own and seen.name in members | addressed:
-            fits = len(seen.name) <= _MAX_PORT_NAME
-            name = matched.name(seen.name if fits else None, f"Port {number}")
-            ports[seen.name] = with_readings(
-                Port(name=name, teamed=seen.name in members), rate_mbit=seen.number("Mbit")
-            )
-
+    own = {key: network for key, pair in pairs.items() for network in pair if node.id in network.adapters}
+    adapters = [network.adapters[node.id] for network in own.values()]
     usual_mbit = max((nic.rate_mbit for nic in node.nics), default=None)
-    cluster_addresses = _cluster_addresses(matched)
+    node = _with_ports(node, adapters, matched)
+    if not own:
+        return node.evolve(nics=tuple(with_readings(Nic(network=key), rate_mbit=usual_mbit) for key in pairs))
+
+    # The node that owns the cluster's name has that address too.
+    shared = {address for part in matched.collected.parts for address in part.access_point.names("Addresses") or ()}
+    port_names = _port_names(node, matched)
     nics = []
-    for key in own or pairs:
-        subnet, adapter = own.get(key, (None, CollectedProperties()))
-        port = ports.get(adapter.name) or ports.get(adapter.text("MappedTo") or "")
-        # The node that owns the cluster's name has that address too.
-        addresses = [address for address in _addresses_in(subnet, adapter) if address not in cluster_addresses]
-        address = addresses[0] if addresses and not matched.hides_names else ""
-        nic = Nic(network=key, port=port.name if port else "", address=address)
+    for (key, network), adapter in zip(own.items(), adapters, strict=True):
+        port_name = port_names.get(adapter.name) or port_names.get(adapter.text("MappedTo") or "")
+        addresses = [address for address in _addresses_in(network.subnet, adapter) if address not in shared]
+        nic = Nic(network=key, port=port_name or "")
         nics.append(
-            with_readings(nic, rate_mbit=ports[adapter.name].rate_mbit if adapter.name in ports else usual_mbit)
+            with_readings(
+                nic,
+                address=addresses[0] if addresses and not matched.hides_names else None,
+                # A virtual adapter reports a speed that no port may have.
+                rate_mbit=max((port.rate_mbit for port in node.ports_of(nic)), default=usual_mbit),
+            )
         )
+    return node.evolve(nics=tuple(nics))
+
+
+def _with_ports(node: Node, adapters: Sequence[CollectedProperties], matched: MatchedCluster) -> Node:
+    """Give the node the ports of its team, and those that are themselves among its ``adapters``."""
+    part, computer = matched.host_of(node.id)
+    seen_ports, names = part.ports_of(computer), _port_names(node, matched)
+    teams = [team for team in part.teams or () if team.computer == computer]
+    members = [name for team in teams for name in team.names("Members") or ()]
+    if not members:
+        # A virtual switch without a team has one port, which has no address itself.
+        members = [port.name for port in seen_ports if not port.names("Addresses")][:1]
+    used = {*members, *(adapter.name for adapter in adapters)}
+    ports = {
+        seen.name: with_readings(
+            Port(name=names[seen.name], teamed=seen.name in members), rate_mbit=seen.number("Mbit")
+        )
+        for seen in seen_ports
+        if seen.name in used and seen.name in names
+    }
     teaming = next((_TEAMING.get(team.text("Kind") or "") for team in teams), None)
-    return node.evolve(nics=tuple(nics), ports=tuple(ports.values()), teaming=teaming or node.teaming)
+    return with_readings(node, ports=tuple(ports.values()), teaming=teaming)
 
 
-def _cluster_addresses(matched: MatchedCluster) -> list[str]:
-    return [address for part in matched.collected.parts for address in part.access_point.names("Addresses") or ()]
+def _port_names(node: Node, matched: MatchedCluster) -> dict[str, str]:
+    """Return what the design calls each port. Names that are too long for it are replaced by numbers."""
+    part, computer = matched.host_of(node.id)
+    names = list(dict.fromkeys(port.name for port in part.ports_of(computer)))[:_MAX_PORTS]
+    do_fit = all(0 < len(name) <= _MAX_PORT_NAME and name.isprintable() for name in names)
+    return {name: matched.name(name if do_fit else None, f"Port {number}") for number, name in enumerate(names, 1)}

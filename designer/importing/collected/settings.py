@@ -1,7 +1,6 @@
 """Give a design the collected settings and health of the cluster, its witness and its nodes."""
 
 from collections import Counter
-from collections.abc import Mapping
 
 from designer.importing.collected.file import ISOLATION, TRANSPORTS, CollectedProperties, with_readings
 from designer.importing.collected.matching import MatchedCluster
@@ -116,15 +115,9 @@ def _witness(design: Design, witness: Witness, matched: MatchedCluster) -> Witne
 
 
 def _node(node: Node, matched: MatchedCluster) -> Node:
-    parts = matched.collected.parts
-
-    def own(items: Mapping[str, CollectedProperties]) -> CollectedProperties:
-        return next(
-            (item for key, item in items.items() if matched.node_ids.get(key) == node.id), CollectedProperties()
-        )
-
-    host = own({short_name(host.name): host for part in parts for host in part.hosts or ()})
-    state = own({short_name(member.name): member for part in parts for member in part.nodes or ()}).text("State")
+    part, computer = matched.host_of(node.id)
+    host = next((host for host in part.hosts or () if short_name(host.name) == computer), CollectedProperties())
+    state = next((member.text("State") for member in part.nodes or () if short_name(member.name) == computer), None)
     caption = (host.text("OperatingSystem") or "").casefold()
     edition = next((edition for word, edition in _EDITIONS.items() if word in caption), node.edition)
     switch_name = next(iter(host.names("Switches") or ()), None)
@@ -139,7 +132,7 @@ def _node(node: Node, matched: MatchedCluster) -> Node:
     if flags:
         node = as_set(node.evolve(processor_compatibility=flags == {True}), ValueKind.COMPATIBILITY)
 
-    drives = [drive for part in parts for drive in part.drives or () if matched.node_ids.get(drive.computer) == node.id]
+    drives = [drive for drive in part.drives or () if drive.computer == computer]
     if drives and node.drives:
         drive_gib = round(sum(drive.size_mib("Size") or 0 for drive in drives) / len(drives) / 1024)
         known = with_readings(node, drives=len(drives), drive_gib=drive_gib)

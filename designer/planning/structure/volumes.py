@@ -13,7 +13,7 @@ from designer.model.array import Array, LunCopy, LunPair, PairState, Replication
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.pool import StoragePool
-from designer.model.products import product_of, products_of
+from designer.model.products import has_unknown_storage, product_of, products_of
 from designer.model.set_values import is_fixed
 from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
@@ -173,6 +173,9 @@ def _on_new_volumes(
 
 def _replaced(design: Design, choice: StorageChoice, protected: Sequence[LunPair]) -> frozenset[str]:
     """Return the ids of the LUNs whose VMs move to other volumes."""
+    # Naming unknown storage only says what replicates the volumes that were measured on it.
+    if has_unknown_storage(design) and any(lun.free_gib is not None for lun in protected):
+        return frozenset()
     csvs = frozenset(lun.id for lun in protected if lun.csv)
     unchanged = products_of(design) == (choice.product,)
     if not choice.product.uses_csv:

@@ -1,5 +1,6 @@
 """An inventory in the window: chosen or dropped, looked through, changed, taken over as one step."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -420,3 +421,23 @@ def test_an_update_stops_at_the_first_step_for_a_guessed_encoding(open_window, t
 
     assert (dialog.updating.isChecked(), dialog.steps.currentRow()) == (True, step)
     dialog.reject()
+
+
+def test_a_collected_cluster_becomes_today_unless_the_user_chooses_otherwise(window, tmp_path):
+    hosts = ("HV1", "HV2")
+    vm = {"Name": "APP", "ComputerName": "HV1", "ProcessorCount": 2, "MemoryStartup": 8 << 30, "DiskSize": 9 << 30}
+    collected = {
+        "Format": "geocluster/inventory/2",
+        "Nodes": [{"Name": name, "NodeWeight": 1} for name in hosts],
+        "Hosts": [{"Name": name, "MemoryCapacity": 64 << 30} for name in hosts],
+        "VMs": [vm],
+    }
+    path = tmp_path / "hyper-v.json"
+    path.write_text(json.dumps(collected), "utf-8")
+    window.controller.adopt(Project(), None)
+
+    dialog = drop(window, path)
+    for _ in range(3):
+        QTest.mouseClick(dialog.next, LEFT)
+
+    assert [node.name for node in window.controller.project.today.nodes] == list(hosts)

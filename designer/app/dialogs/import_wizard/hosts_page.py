@@ -182,7 +182,9 @@ class HostsPage(QWidget):
                 self.hosts.facts.index(0, 0), QItemSelectionModel.SelectionFlag.NoUpdate
             )
         for place in (HostAssignment.PRIMARY, HostAssignment.SECONDARY):
-            self.movers[place].setText(self._context.text(msg("To {site}", site=site_name(draft, place.value))))
+            # A cluster at one site gets its second with the first host that is moved there.
+            name = site_name(draft, place.value) or self._context.wording.site(place.value)
+            self.movers[place].setText(self._context.text(msg("To {site}", site=name)))
         self.movers[HostAssignment.VM].setVisible(any(host.may_be_vm for host in self._hosts))
         self._update_move_buttons()
 

@@ -51,6 +51,11 @@ class ImportSource(Struct, frozen=True):
         """The hosts and VMs; None for a drawing."""
         return self.reading.estate if isinstance(self.reading, EstateReading) else None
 
+    @property
+    def is_collected_cluster(self) -> bool:
+        collected = None if self.estate is None else self.estate.collected
+        return collected is not None and collected.is_more_than_hosts
+
 
 class Proposal(Struct, frozen=True):
     """A draft, with its diagram if the hosts are taken as they are, and the update of the project's VMs."""

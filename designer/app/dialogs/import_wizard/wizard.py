@@ -240,12 +240,19 @@ class ImportWizard(Wizard):
                 self.start_separate_project()
             elif self.updating.isChecked() and not self._needs_checking(source):
                 self.steps.setCurrentRow(SELECTION if self.selection.is_empty else TARGET)
+            if source.is_collected_cluster and not self.updating.isChecked():
+                self._offer_today()
         if self._is_drawing:
             self.steps.hide()
             self.steps.setCurrentRow(TARGET)
         self._update()
         if is_first:
             self._focus_page()
+
+    def _offer_today(self) -> None:
+        """A collected cluster is most often imported to be reviewed. A project's present Today is not replaced."""
+        self.as_they_are.setChecked(True)
+        self.existing.is_today.setChecked(self._project is None or self.is_separate or self._project.today is None)
 
     def _needs_checking(self, source: ImportSource) -> bool:
         """Whether the first page has a question or a guessed encoding, so that an update must not skip it."""
