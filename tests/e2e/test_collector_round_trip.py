@@ -10,8 +10,10 @@ from typing import Any
 import pytest
 
 from designer.editing.today.record import as_today
+from designer.importing.column_mapping import ColumnChoices, GivenSize
 from designer.importing.draft import Draft, ImportOptions
 from designer.importing.formats import read
+from designer.importing.missing_sizes import AnswersNeeded
 from designer.importing.parsing.contents import Contents
 from designer.model.array import ArrayFamily, ConsistencyGroup, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
@@ -352,7 +354,10 @@ def test_what_the_collector_could_not_read_is_named_and_unknown(tmp_path):
     hosts = lab | {"Clusters": [], "Asked": [first["Name"], silent["Name"]]}
 
     for data in collect({"cluster": lab, "hosts": hosts}, tmp_path).values():
-        draft = drafted(data)
+        with pytest.raises(AnswersNeeded):
+            drafted(data)
+        assumed = ColumnChoices(sizes=(GivenSize(locked["Name"], SizeKind.DISK, None),))
+        draft = read(Contents("hyper-v.json", data), choices=assumed)[1].drafted(ImportOptions())
 
         warnings = [str(warning) for warning in draft.warnings]
         assert [vm.name for vm in draft.design.vms if SizeKind.DISK in vm.assumed_sizes] == [locked["Name"]]
