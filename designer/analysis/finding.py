@@ -8,6 +8,7 @@ from designer.analysis.sources import titled
 from designer.base.texts import Message, as_message, msg
 from designer.model.note import Waiver
 from designer.model.reference.limits import Standing
+lazy from designer.analysis.outage_causes import Cause
 
 
 class Severity(StrEnum):
@@ -35,6 +36,7 @@ class Finding(Struct, frozen=True):
 
     ``subjects`` are element ids in display order. ``references`` are keys of :data:`designer.analysis.sources.SOURCES`.
     ``waived`` is true while a waiver applies; ``waiver`` stays set after it has expired and the finding is open again.
+    A finding about the result of a failure has the ``outage_cause`` that the evaluator gave.
     """
 
     rule: str
@@ -47,6 +49,7 @@ class Finding(Struct, frozen=True):
     waived: bool = False
     waiver: Waiver | None = None
     cause: SharedCause | None = None
+    outage_cause: "Cause | None" = None  # noqa: UP037 - quoted, so that start-up does not load its module
 
     @property
     def is_open_error(self) -> bool:

@@ -217,6 +217,17 @@ def lacking_with_stranded_vms_mib(design: Design) -> float:
     return lacking_mib
 
 
+def headrooms_with_all_vms(design: Design) -> tuple[Headroom, ...]:
+    """Return the headroom after each loss, as it will be once the VMs that the loss strands have a copy."""
+    rooms = list(_after_losses(design))
+    for placement in after_losses(design):
+        if stranded := stranded_vms(design, placement):
+            vms, off = chain(*_loads(design, placement), stranded), _without_memory(design, placement)
+            pools = pools_for_vms(design, ids(placement.survivors), vms)
+            rooms += (Headroom(placement.lost or "", pool, off, design.planned_growth_percent) for pool in pools)
+    return tuple(rooms)
+
+
 def missed_headroom(design: Design) -> Headroom | None:
     """The worst headroom where it misses the design's target; None where the target is met or there is none."""
     target = design.cluster.targets.headroom_percent

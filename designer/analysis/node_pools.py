@@ -17,6 +17,7 @@ from designer.base.texts import Decimal, Message, as_message
 from designer.base.units import percent_text
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.design import Design
+from designer.model.health import nodes_out_of_service
 from designer.model.measured_use import MILLICORES_PER_CORE, least_cores
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
@@ -132,7 +133,7 @@ def _refusing_nodes(design: Design) -> dict[str, set[str]]:
 
 def pools_for_demands(design: Design, survivors: Iterable[str], demands: _Demands) -> list[Pool]:
     """Return the pools with the least free memory first."""
-    alive = frozenset(survivors)
+    alive = frozenset(survivors) - nodes_out_of_service(design)
     confined = [(hosts & alive, sums) for hosts, sums in demands.items() if hosts & alive]
     if not confined:
         return []

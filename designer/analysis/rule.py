@@ -7,6 +7,7 @@ from msgspec import Struct
 
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.finding import Finding, Severity, SharedCause
+from designer.analysis.outage_causes import Cause
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.era import Era
@@ -34,6 +35,7 @@ class Observation(Struct, frozen=True):
     severity: Severity | None = None
     limit: Limit[Any] | None = None
     cause: SharedCause | None = None
+    outage_cause: Cause | None = None
 
 
 Check = Callable[[Design], Iterable[Observation]]
@@ -70,5 +72,6 @@ class Rule(Struct, frozen=True):
                 references=self.references if observation.limit is None else observation.limit.references,
                 standing=self.standing if observation.limit is None else observation.limit.standing,
                 cause=observation.cause,
+                outage_cause=observation.outage_cause,
             )
             yield analysis.cited(finding)

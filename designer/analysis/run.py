@@ -17,6 +17,7 @@ from designer.analysis.rules import (
     groups,
     growth,
     guests,
+    health,
     host_network,
     hosts,
     hyper_v_replica,
@@ -46,6 +47,7 @@ from designer.analysis.shared_causes import merged_findings
 from designer.analysis.unjudged_rules import unjudged_rules
 from designer.base.memoize import memoize
 from designer.model.design import Design
+from designer.model.health import as_healthy, with_all_up
 from designer.model.note import SUPPORT_RULE, Waiver
 
 _FAMILIES = ("ST", "SD", "HR", "CL", "QU", "ME", "MG", "NE", "SF", "BK")
@@ -85,11 +87,13 @@ RULES: tuple[Rule, ...] = tuple(
             *single_failures.RULES,
             *backup_tiers.RULES,
             *backup.RULES,
+            *health.RULES,
         ),
         key=lambda rule: (_FAMILIES.index(rule.id[:2]), rule.id),
     )
 )
 """All rules, sorted by family and then by id."""
+_HEALTH_CHECKS = frozenset(rule.check for rule in health.RULES)
 
 
 def analyse(design: Design, today: str = "") -> tuple[Finding, ...]:
@@ -107,16 +111,19 @@ def analyse(design: Design, today: str = "") -> tuple[Finding, ...]:
 
 def _findings(design: Design, *, of_whole: bool = False) -> Iterator[Finding]:
     for rule in RULES:
-        if is_of_whole_design(rule) == of_whole:
+        if is_of_whole_design(rule) == of_whole and rule.check not in _HEALTH_CHECKS:
             yield from rule.findings(design)
 
 
 @memoize(same=is_same_to_rules)
 def _sorted_findings(design: Design) -> tuple[Finding, ...]:
-    of_clusters = joined_findings(design, _findings) if design.replica else _findings(design)
+    # The state of the pairs is a present fault only in Today. Any other design states it as a starting point.
+    repaired = as_healthy(design) if design.is_today else with_all_up(design)
+    of_clusters = joined_findings(repaired, _findings) if design.replica else _findings(repaired)
     unjudged = unjudged_rules(design)
-    found = (*of_clusters, *_findings(design, of_whole=True))
-    findings = (finding for finding in found if not finding.rule.startswith(unjudged))
+    found = (*of_clusters, *_findings(repaired, of_whole=True))
+    findings = [finding for finding in found if not finding.rule.startswith(unjudged)]
+    findings += [finding for rule in health.RULES for finding in rule.findings(design)]
     return tuple(sorted(findings, key=lambda finding: (finding.severity.rank, finding.rule, finding.subjects)))
 
 

@@ -57,6 +57,7 @@ from designer.resilience.cluster.fault_syntax import (
     subjects,
 )
 from designer.resilience.cluster.outcome import AUTOMATIC, WITHOUT_QUORUM, Outcome, VmVerdict
+from designer.resilience.cluster.votes import down_at_start
 from designer.resilience.evaluation.configured_off import off_as_configured
 from designer.resilience.evaluation.single_failures import (
     does_harm,
@@ -348,12 +349,19 @@ def recovery_point_s(design: Design, verdict: Verdict) -> float:
 
 @memoize(same=is_same_to_rules)
 def single_losses(design: Design) -> Mapping[Loss, FailureKind]:
-    """List the single failures: each element, then the parts that are none, such as a cable route or a drive."""
+    """List the single failures: each element, then the parts that are none, such as a cable route or a drive.
+
+    What is down already cannot fail.
+    """
+    down = down_at_start(design)
+    failed = down.nodes | ({design.witness.id} if design.witness and down.witness else set())
+    working = (element for element in failing_elements(design) if element.id not in failed)
+    with_drives = (node for node in subjects(design, LossKind.DRIVE) if node.id not in failed)
     return {
-        **{loss: _kind(element) for element in failing_elements(design) for loss in failing((element,))},
+        **{loss: _kind(element) for element in working for loss in failing((element,))},
         **dict.fromkeys(route_losses(design), FailureKind.LINK),
         **{Loss(LossKind.PATH, site.id): FailureKind.PATH for site in design.sites if design.arrays_in(site.id)},
-        **{Loss(LossKind.DRIVE, node.id): FailureKind.ARRAY for node in subjects(design, LossKind.DRIVE)},
+        **{Loss(LossKind.DRIVE, node.id): FailureKind.ARRAY for node in with_drives},
     }
 
 

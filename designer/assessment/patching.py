@@ -13,7 +13,7 @@ from designer.assessment.effect import Effect
 from designer.assessment.event_result import ReplayableResult, vms_of_tiers
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
-from designer.model.node import Node
+from designer.model.node import Node, NodeCondition
 from designer.model.scenario import Action, ActionKind
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import LossKind
@@ -45,14 +45,15 @@ def worst_patching(design: Design, node_failures: tuple[Effect, ...]) -> ServerP
     loads_by_node = {placement.lost: placement.loads for placement in after_drains(design)}
     patchings = []
     for cluster in each_cluster(design):
-        for node in cluster.nodes:
+        running = [node for node in cluster.nodes if node.condition is not NodeCondition.DOWN]
+        for node in running:
             # With dynamic quorum, a node that is shut down gives up its vote first.
             loses_quorum = f"{LossKind.NODE}:{node.id}" in without_quorum and not uses_dynamic_votes(cluster)
             loads = [load for load in loads_by_node.get(node.id, ()) if load[0].id in cluster.node_ids]
             targets = _targets(design, node, loads)
             moved_ids = {vm.id for vm, _ in targets}
             stopped = tuple(vm.id for vm in design.vms_on(node.id) if vm.id not in moved_ids)
-            patchings.append(ServerPatching(node, targets, stopped, len(cluster.nodes) - 1, loses_quorum))
+            patchings.append(ServerPatching(node, targets, stopped, len(running) - 1, loses_quorum))
     return max(patchings, key=_gravity)
 
 

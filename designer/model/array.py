@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 from sys import intern
-from typing import Annotated
+from typing import Annotated, Any, Self
 
 from pydantic import Field
 
@@ -187,6 +187,14 @@ class LunPair(Frozen):
     no_preference: bool = False
     free_gib: Annotated[int | None, INDIVIDUAL] = Field(default=None, ge=0, le=1 << 30)
     set_values: SetValues = ()
+
+    def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
+        """Return a changed copy. The measured free space grows and shrinks with the volume, unless it is given too."""
+        changed = super().evolve(**changes)
+        added_gib = changed.r1.size_gib - self.r1.size_gib
+        if self.free_gib is None or not added_gib or "free_gib" in changes:
+            return changed
+        return changed.evolve(free_gib=max(0, self.free_gib + added_gib))
 
     @cached_property
     def class_key(self) -> str:

@@ -20,6 +20,7 @@ from designer.base.texts import Message, msg_n
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
+from designer.model.health import down_nodes, paused_nodes
 from designer.model.node import Node
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
@@ -279,9 +280,9 @@ def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
     homes, placements = {vm.id: vm.node for vm in reduced.vms}, []
     for lost, rest, _ in losses(design):
         left = frozenset(ids(rest))
-        away = {
-            first: [way for way in ways[first] if way.node in left] for first, home in homes.items() if home not in left
-        }
+        accepting = left - down_nodes(design) - paused_nodes(design)
+        leaving = [first for first, home in homes.items() if home not in left]
+        away = {first: [way for way in ways[first] if way.node in accepting] for first in leaving}
         running = None
         if all(away.values()) and not settled(design).left_out:
             running = choices.granted(homes | {first: open_ways[0].node for first, open_ways in away.items()})

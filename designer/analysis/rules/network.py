@@ -15,7 +15,13 @@ from designer.base.units import (
     milliseconds_text,
 )
 from designer.infrastructure.storage.racks import heartbeat_between_sites
-from designer.model.defaults.heartbeat import default_heartbeat, heartbeat_ranges, lowered_thresholds, tolerance_ms
+from designer.model.defaults.heartbeat import (
+    default_heartbeat,
+    heartbeat_ranges,
+    lowered_thresholds,
+    raised_thresholds,
+    tolerance_ms,
+)
 from designer.model.design import Design, oldest_era
 from designer.model.era import facts
 from designer.model.link import NetworkRole, PortUse
@@ -192,6 +198,23 @@ def heartbeat_below_default(design: Design) -> Iterator[Observation]:
         )
 
 
+def heartbeat_far_above_default(design: Design) -> Iterator[Observation]:
+    """QU23: thresholds that were raised to hide an unreliable link delay every failover."""
+    raised, era = raised_thresholds(design), oldest_era(design)
+    if not raised or era is None or len(design.nodes) <= 1:
+        return
+    heartbeat = design.cluster.heartbeat
+    slowest = max(raised, key=lambda name: tolerance_ms(heartbeat, name))
+    text = msg(
+        "With the present heartbeat settings, the cluster notices a failed server only after {time} instead of "
+        "{usual}. Its VMs stay down for that much longer.",
+        time=exact_duration_text(tolerance_ms(heartbeat, slowest) * US_PER_MS),
+        usual=exact_duration_text(tolerance_ms(default_heartbeat(era), slowest) * US_PER_MS),
+    )
+    remedy = msg("Restore the default heartbeat settings. If they hide an unreliable link, repair that first.")
+    yield Observation((), text, remedy, limit=limits.MOST_HEARTBEAT_FACTOR)
+
+
 def single_heartbeat_path(design: Design) -> Iterator[Observation]:
     """QU14: if all heartbeats share one route or one network, a single failure partitions the cluster.
 
@@ -292,4 +315,5 @@ RULES: tuple[Rule, ...] = (
     Rule("QU14", _W, msg("Single path between the sites"), single_heartbeat_path, (), _ASSUMED),
     Rule("QU15", _I, msg("Failure detection time"), detection_time, ("S47",)),
     Rule("QU16", _W, msg("Heartbeat threshold below the default"), heartbeat_below_default, ("S47", "S74")),
+    Rule("QU23", _W, msg("Failures are detected late"), heartbeat_far_above_default, ("S47",), _ASSUMED),
 )

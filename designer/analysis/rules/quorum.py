@@ -129,6 +129,9 @@ def _even_the_votes(design: Design) -> Message | None:
     if sites is None or not (spare := _spare_nodes(design, sites)):
         return None
     smaller = next(site for site in sites if site.id != spare[0].site)
+    if voteless := ids(node for node in design.nodes_in(smaller.id) if not node.votes):
+        names = named(design, voteless)
+        return msg("Also give both sites equal votes, beginning with a vote for {nodes}.", nodes=names)
     return msg_n(
         "Also give both sites equal votes: add {n} server at {site}, or remove the vote of {nodes}.",
         "Also give both sites equal votes: add {n} servers at {site}, or remove the votes of {nodes}.",

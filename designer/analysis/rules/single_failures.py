@@ -159,7 +159,7 @@ def _not_restored(design: Design, failure: SingleFailure, targets: RecoveryTarge
 def _observation(design: Design, harm: _Harm, message: Message) -> Observation:
     subjects = harm.elements if harm.cause is Cause.QUORUM else (*harm.elements, *harm.vms)
     waiver = msg("If this is intended, accept the risk.") if harm.cause in _MAY_BE_INTENDED else None
-    return Observation(subjects, message, sentences(remedy_for(harm.cause, design), waiver))
+    return Observation(subjects, message, sentences(remedy_for(harm.cause, design), waiver), outage_cause=harm.cause)
 
 
 def _restarted_with_loss(verdict: Verdict) -> tuple[VmVerdict, ...]:

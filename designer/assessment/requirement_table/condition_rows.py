@@ -114,11 +114,6 @@ def warning_rows(variant: Assessment, unmet_ids: Collection[str]) -> Iterator[Re
             yield _in_words(row, findings)
 
 
-def findings_behind(variant: Assessment, row: RequirementRow) -> list[Finding]:
-    """Return the open errors and warnings that have no row of their own, because this one says the same."""
-    return [finding for finding in open_findings(variant) if row_judging(variant.design, finding) == row.id]
-
-
 def row_judging(design: Design, finding: Finding) -> RowId | None:
     """Return the row that judges the same as an error or a warning, if there is one."""
     if finding.severity is Severity.ERROR:

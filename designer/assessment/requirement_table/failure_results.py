@@ -27,6 +27,7 @@ from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.infrastructure.backup.restore import estimate_text
 from designer.infrastructure.storage.racks import SiteText, spans_racks, worded_for
 from designer.model.design import Design
+from designer.model.health import is_copy_behind
 from designer.model.tiers import tier_groups
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.evaluation.configured_off import configured_off_note
@@ -77,7 +78,7 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
         if headline := _headline_of_all(design, row_id, figures, effect):
             result, time = headline, means_and_time(recovery)
         details = [time, others_by_hand(recovery)]
-    details += [_loss_text(recovery, row_id), *_directory_loss(worst, recovery)]
+    details += [_loss_text(design, recovery, row_id), *_directory_loss(worst, recovery)]
     if left_out.left_out and not are_only_left_out and not recovery.needs_backup:
         details.append(left_out_note(len(left_out.left_out), left_out.planned_off_count))
     details.append(configured_off_note(design, effect.off_as_configured))
@@ -236,10 +237,10 @@ def _stall_text(effect: Effect | None) -> Message | None:
     return msg("disk access stalls for about {time}", time=estimate_text(effect.io_pause_s))
 
 
-def _loss_text(recovery: Recovery, row_id: RowId) -> Message | None:
-    """That no data is lost goes without saying, except for a site."""
+def _loss_text(design: Design, recovery: Recovery, row_id: RowId) -> Message | None:
+    """That no data is lost goes without saying, except for a site. It is no comfort while a copy is out of date."""
     if recovery.loss is LostData.NONE:
-        return NO_LOSS if row_id is RowId.SITE else None
+        return NO_LOSS if row_id is RowId.SITE and not any(map(is_copy_behind, design.luns)) else None
     if recovery.loss is LostData.SINCE_BACKUP:
         return msg("data since the last backup lost")
     return loss_note(recovery)

@@ -26,14 +26,6 @@ from designer.infrastructure.two_clusters.sizing import replicated_vms
 
 _POSITIONS = {row_id.value: position for position, row_id in enumerate(RowId)}
 _NEEDS_SECOND_COPY = frozenset({RowId.THEN_SERVER, RowId.SITE_SWITCH, RowId.EVACUATION})
-_GRAVEST_IN_REVIEW = (
-    RowId.RUNNING,
-    RowId.SITE,
-    RowId.COMPONENT,
-    RowId.RANSOMWARE,
-    *(f"warning-{rule}" for rule in ("NE06", "QU14", "NE10", "ST17", "NE07", "NE08", "NE21")),
-)
-"""The rows that lead among a review's points of equal status: outages, and then single points of failure."""
 
 
 class OpenPoint(Struct, frozen=True):
@@ -49,7 +41,6 @@ class RequirementTable(Struct, frozen=True):
 
     rows: tuple[RequirementRow, ...]
     totals: tuple[RequirementRow, ...] = ()
-    is_review: bool = False
 
     def of(self, row_id: str) -> tuple[RequirementRow, ...]:
         """Return the rows of one subject: one for each tier, or one, or none."""
@@ -107,8 +98,6 @@ class RequirementTable(Struct, frozen=True):
             is_missed = any(row.status is Status.MISSED for row in rows)
             causes = [row for row in rows if not row.is_consequence]
             points.append(OpenPoint(action, Status.MISSED if is_missed else Status.OPEN, tuple(causes or rows)))
-        if self.is_review:
-            points.sort(key=lambda point: min(map(_rank_in_review, point.rows)))
         return tuple(sorted(points, key=lambda point: point.status is not Status.MISSED))
 
 
@@ -183,11 +172,7 @@ def _judged_table(variant: Assessment) -> RequirementTable:
     missed_ids = {row.id for row in rows if row.status is Status.MISSED}
     totals = _resting_on(variant, rows, failures.totals)
     findings = (*error_rows(variant, missed_ids), *warning_rows(variant, {row.id for row in rows if row.is_open_point}))
-    return RequirementTable(_in_order((*rows, *findings)), tuple(totals), variant.design.is_today)
-
-
-def _rank_in_review(row: RequirementRow) -> int:
-    return _GRAVEST_IN_REVIEW.index(row.id) if row.id in _GRAVEST_IN_REVIEW else len(_GRAVEST_IN_REVIEW)
+    return RequirementTable(_in_order((*rows, *findings)), tuple(totals))
 
 
 def _in_order(rows: Iterable[RequirementRow]) -> tuple[RequirementRow, ...]:

@@ -50,6 +50,7 @@ from designer.infrastructure.topology.reach import partitions
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.era import Era, EraFacts, facts
+from designer.model.health import paused_nodes
 from designer.model.node import Node
 from designer.model.policy import Timings
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -59,7 +60,7 @@ from designer.resilience.cluster.admission import share_out, unfit_vms
 from designer.resilience.cluster.condition import Case, Condition, idle_vms
 from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.storage_affinity import StorageAffinity, storage_affinity_of
-from designer.resilience.cluster.votes import Quorum, Votes, count_votes, initial_votes
+from designer.resilience.cluster.votes import Quorum, Votes, count_votes, down_at_start, initial_votes
 from designer.resilience.failover.dependencies import Chain, group_chain
 from designer.resilience.failover.resync import backlog_kib, lun_writes_kib_s
 
@@ -319,17 +320,16 @@ def compile_design(design: Design, begins_at_min: int = 0) -> tuple[Plan, Cluste
     pairs = tuple(_initial_pair(plan, lun, start) for lun, start in zip(design.luns, starts, strict=True))
     idle, unfit = idle_vms(design, quorum.active_members, starts), unfit_vms(design)
     running = {vm.id for vm in design.vms} - {*idle, *unfit}
-    case = Case(design, Condition(Down(), Votes((), 0, quorum.active_members), starts, ()), Down())
+    down = down_at_start(design)
+    case = Case(design, Condition(down, Votes((), 0, quorum.active_members), starts, ()), down)
+    witness_health = PartHealth.DOWN if down.witness else PartHealth.UP
     return plan, ClusterState(
-        nodes=tuple(
-            NodeState(node.id, NodeCondition.UP if node.id in quorum.active_members else NodeCondition.STOPPED)
-            for node in design.nodes
-        ),
+        nodes=_initial_nodes(design, down, quorum),
         arrays=tuple(PartState(array.id) for array in design.arrays),
         fabrics=tuple(FabricState(site.id, FabricCondition.FULL) for site in design.sites),
         sites=tuple(PartState(site.id) for site in design.sites),
         links=tuple(PartState(link.id) for link in design.links()),
-        witness=None if design.witness is None else PartState(design.witness.id),
+        witness=None if design.witness is None else PartState(design.witness.id, witness_health),
         quorum=quorum,
         pairs=pairs,
         writes=tuple(_initial_writes(plan, pair, running) for pair in pairs),
@@ -430,8 +430,20 @@ def _sites_with(fabrics: tuple[FabricState, ...], condition: FabricCondition) ->
     return frozenset([fabric.site for fabric in fabrics if fabric.condition is condition])
 
 
+def _initial_nodes(design: Design, down: Down, quorum: QuorumState) -> tuple[NodeState, ...]:
+    paused = paused_nodes(design)
+    states = []
+    for node in design.nodes:
+        condition = NodeCondition.UP if node.id in quorum.active_members else NodeCondition.STOPPED
+        if node.id in down.nodes:
+            condition = NodeCondition.DOWN
+        missed_us = (0,) if node.id in down.stale else ()
+        states.append(NodeState(node.id, condition, paused=node.id in paused, missed_us=missed_us))
+    return tuple(states)
+
+
 def _initial_quorum(plan: Plan) -> QuorumState:
-    design, down = plan.design, Down()
+    design, down = plan.design, down_at_start(plan.design)
     votes = initial_votes(design)
     counted = count_votes(design, votes, down)
     active_members = counted.active_members

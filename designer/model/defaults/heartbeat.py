@@ -56,6 +56,23 @@ def lowered_thresholds(design: Design) -> dict[str, Limit[int]]:
     }
 
 
+def raised_thresholds(design: Design) -> tuple[str, ...]:
+    """Return the thresholds under which a failed node goes unnoticed for far longer than by default.
+
+    Microsoft's relaxed settings, which became the defaults of later versions, are never too long (S47).
+    """
+    era = oldest_era(design)
+    if era is None:
+        return ()
+    actual, relaxed = design.cluster.heartbeat, default_heartbeat(Era.W2019)
+    return tuple(
+        name
+        for name in THRESHOLDS
+        if (name != "cross_site_threshold" or facts(era).preferred_site)
+        and tolerance_ms(actual, name) > limits.MOST_HEARTBEAT_FACTOR.value * tolerance_ms(relaxed, name)
+    )
+
+
 def is_published_default(design: Design, threshold: str) -> bool:
     """Whether the named threshold and its delay are the defaults that Microsoft publishes for the design's version."""
     era = oldest_era(design)

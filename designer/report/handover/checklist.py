@@ -10,6 +10,7 @@ from enum import Enum, auto
 from msgspec import Struct
 
 from designer.assessment.requirement_table.row import RowId
+from designer.assessment.review.causes import review_causes
 from designer.base.texts import Message, msg, sentences, with_full_stop, with_label
 from designer.comparison.requirements import requirements_of
 from designer.costs.bill import excluded_text
@@ -56,8 +57,13 @@ class ChecklistItem(Struct, frozen=True):
 
 
 def open_point_items(subject: DocumentSubject) -> tuple[ChecklistItem, ...]:
-    """Quote each open point of the variant: its action, and the rows that ask for it."""
+    """Quote each open point of the variant: its action, and the rows that ask for it. Today has its causes."""
     items = []
+    if subject.design.is_today:
+        for cause in review_causes(subject.assessment):
+            place = CheckPlace.PROBLEMS if cause.findings else CheckPlace.REQUIREMENTS
+            items.append(ChecklistItem(sentences(with_full_stop(cause.title), cause.remedy), place))
+        return tuple(items)
     for point in requirements_of(subject.assessment).open_points:
         results = [with_full_stop(with_label(row.title, row.whole_result)) for row in point.rows]
         is_error = point.rows[0].id not in tuple(RowId)

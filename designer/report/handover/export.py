@@ -21,7 +21,14 @@ from designer.report.document import DocumentWriter, Progress, printed_today, sc
 from designer.report.handover.checklist import checklist, open_point_items
 from designer.report.handover.contents import planned_files
 from designer.report.handover.deliverable_file import copies_texts, write_deliverable
-from designer.report.handover.issued_files import DOCUMENTS, VERSION_NOTE, exported_names_in, issued_files, stale_files
+from designer.report.handover.issued_files import (
+    DOCUMENTS,
+    REVIEW_PREFIX,
+    VERSION_NOTE,
+    exported_names_in,
+    issued_files,
+    stale_files,
+)
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
@@ -37,8 +44,6 @@ _EFFORTS = {".pdf": 6, ".docx": 4, ".pptx": 12, ".html": 4, ".gif": 30, ".mp4": 
 _ASSESSED = 0.15
 _GENERATED = 0.98
 """Where the progress bar stands after these steps."""
-_REVIEW_PREFIX = "review-"
-"""Keeps the draft of a review from being replaced by that of the improvement."""
 _MANY_VMS = 250
 """With fewer, starting a process for the rehearsals costs too much beside what it saves."""
 
@@ -91,7 +96,7 @@ def export_handover(
     # 2. Plan the files, and refuse before the slow part if they cannot be written.
     documents = _writer(subject, order)
     files = planned_files(subject.project, order, documents, translator(order.language))
-    prefix = _REVIEW_PREFIX if subject.design.is_today and documents.version is None else ""
+    prefix = REVIEW_PREFIX if subject.design.is_today and documents.version is None else ""
     planned = {order.folder / f"{prefix}{name}": generate for name, generate in files}
     _refuse_overwriting(project_file, planned)
     check_writable(order.folder, [*planned, *saved], backed_up=project_file)

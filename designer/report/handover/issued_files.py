@@ -44,6 +44,8 @@ _WITHOUT_COVER = (
 )
 EXPORTED_NAMES = (*_WITHOUT_COVER, *DOCUMENTS, VERSION_NOTE)
 """Those that name the version come last, so that a move which is cut short leaves a folder that is still recognised."""
+REVIEW_PREFIX = "review-"
+"""Begins the names of a review's draft, so that the draft of an improvement does not replace it."""
 _DRAFT_FOLDER = "draft"
 _LABELS = (msg("Document type"), msg("Version"), msg("Status"))
 _MOST_WORD_BYTES = 2_000_000
@@ -62,7 +64,9 @@ def issued_files(folder: Path) -> FilesToKeep | None:
 
 def stale_files(folder: Path, written: ExportRecord) -> FilesToKeep | None:
     """Return the files of earlier exports that this one does not replace. Raises ``OSError``."""
-    stale = tuple(path for path in exported_names_in(folder) if written.is_left_over(path))
+    of_review = (folder / f"{REVIEW_PREFIX}{name}" for name in EXPORTED_NAMES)
+    files = (*exported_names_in(folder), *filter(Path.is_file, of_review))
+    stale = tuple(path for path in files if written.is_left_over(path))
     return FilesToKeep(_DRAFT_FOLDER, stale, is_draft=True) if stale else None
 
 

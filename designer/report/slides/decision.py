@@ -4,10 +4,11 @@ Two panels give the reason and the price. Below them, what the client gets stand
 assumptions. The request closes the slide. The speaker's notes have the results of the open points, and all assumptions.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from copy import replace
 from math import ceil
 
+from designer.assessment.review.causes import review_causes
 from designer.base.texts import msg, msg_n, sentences, sentences_in, with_full_stop, with_label
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
@@ -140,12 +141,20 @@ def _notes(advice: ClientAdvice, wording: SlideWording, request: Sequence[Text])
     return notes + _point_notes(advice, wording)
 
 
+def _open_point_texts(advice: ClientAdvice) -> Iterator[Text]:
+    if advice.evidence.is_review:
+        for cause in review_causes(advice.chosen):
+            yield sentences(with_full_stop(cause.title), cause.explanation, cause.remedy)
+        return
+    for point in all_points(advice.requirements):
+        yield from (with_full_stop(with_label(line.subject, line.result)) for line in point.lines)
+        yield with_full_stop(point.action)
+
+
 def _point_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
     notes: list[Text] = []
     if not wording.has_own_text("summary/open-points") and not wording.has_own_text("slides/decision/open-points"):
-        for point in all_points(advice.requirements):
-            notes += (with_full_stop(with_label(line.subject, line.result)) for line in point.lines)
-            notes.append(with_full_stop(point.action))
+        notes += _open_point_texts(advice)
     has_own_assumptions = wording.has_own_text("summary/assumed") or wording.has_own_text("slides/decision/assumed")
     if advice.evidence.assumptions and not has_own_assumptions:
         notes.append(msg("Please confirm or correct what we have assumed."))

@@ -17,6 +17,7 @@ from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.key_figures import restored_tiers_text
 from designer.report.sections.story.open_points import point_items
 from designer.report.sections.story.option_rows import options_caveats
+from designer.report.sections.story.review import cause_items
 from designer.report.sections.story.risks import displaced_risks, leading_risks, other_tiers_text, warnings_text
 from designer.report.sections.story.scenario_texts import scenario_result
 from designer.report.sections.story.variant_figures import omitted_labels, slide_variants
@@ -188,7 +189,7 @@ def _of_decision(advice: ClientAdvice) -> Iterator[_ShortForm]:
     if not advice.evidence.is_review:
         yield _ShortForm("decision/equipment", "", tuple(equipment_items(advice.chosen)), PassageKind.LIST)
         yield _ShortForm("decision/left-out", "materials/conclusion", left_out_texts(advice.chosen), PassageKind.LIST)
-    if points := point_items(advice.requirements):
+    if points := cause_items(advice.evidence) if advice.evidence.is_review else point_items(advice.requirements):
         yield _ShortForm("decision/open-points", "summary/open-points", points, PassageKind.LIST)
     if assumed := tuple(assumption.text for assumption in advice.evidence.assumptions):
         yield _ShortForm("decision/assumed", "summary/assumed", assumed, PassageKind.LIST)

@@ -29,7 +29,7 @@ def is_left_out(block: Paragraph | Table, states: Mapping[str, PassageState], pr
 
     if own_text(name):
         return False
-    if name == _SERVERS:  # it stands in for a price that has no card
+    if name == _SERVERS and document + _PRICE in states:  # it stands in for a price that has no card
         return any(is_card(other) and name_of(other) == document + _PRICE for other in printed_before)
     if name in _TABLE_BY_TITLE:
         return own_text(_TABLE_BY_TITLE[name]) == ""

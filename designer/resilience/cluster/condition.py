@@ -22,7 +22,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import unfit_vms
 from designer.resilience.cluster.array_race import favoured_array
 from designer.resilience.cluster.shared_volumes import carries
-from designer.resilience.cluster.votes import Votes, count_votes, initial_votes
+from designer.resilience.cluster.votes import Votes, count_votes, down_at_start, initial_votes
 
 
 @dataclass(frozen=True)
@@ -262,7 +262,7 @@ def _keeps_pool(design: Design, before: Down, down: Down) -> bool:
 
 
 def at_start(design: Design, *, ignores_sizes: bool = False) -> Condition:
-    """Return the initial condition: no failures, and pairs and VMs as in the design. VMs that cannot run are off."""
+    """Return the initial condition: failures, pairs and VMs as in the design. VMs that cannot run are off."""
     return _start_of(design, ignores_sizes)
 
 
@@ -270,14 +270,14 @@ def at_start(design: Design, *, ignores_sizes: bool = False) -> Condition:
 def _start_of(design: Design, ignores_sizes: bool) -> Condition:  # noqa: FBT001 - memoized, so it needs a position
     if design.replica is not None:
         starts = (at_start(cluster, ignores_sizes=ignores_sizes) for cluster in each_cluster(design))
-        return joined_condition(design, Down(), tuple(starts))
+        return joined_condition(design, down_at_start(design), tuple(starts))
     pairs = pairs_at_start(design)
-    votes = initial_votes(design)
-    active_members = count_votes(design, votes, Down()).active_members
+    votes, down = initial_votes(design), down_at_start(design)
+    active_members = count_votes(design, votes, down).active_members
     unfit = frozenset[str]() if ignores_sizes else unfit_vms(design)
     idle = unfit.union(idle_vms(design, active_members, pairs))
     return Condition(
-        down=Down(),
+        down=down,
         votes=replace(votes, members=active_members)
         if active_members
         else votes,  # a node that reaches no member never joined
@@ -309,13 +309,16 @@ def idle_vms(design: Design, active_members: Collection[str], pairs: Iterable[Pa
     Either the cluster never starts on their node, or the node has no path to one of their disks. ``active_members`` are
     the nodes with quorum, and ``pairs`` the initial pairs, one per LUN. A non-clustered VM needs no quorum.
     """
-    case = Case(design, Condition(Down(), Votes((), 0, tuple(active_members)), tuple(pairs), ()), Down())
+    down = down_at_start(design)
+    case = Case(design, Condition(down, Votes((), 0, tuple(active_members)), tuple(pairs), ()), down)
     state_by_lun = {lun.id: case.state_of(lun) for lun in design.luns}
 
     def situation(vm: VirtualMachine) -> Hashable:
         return vm.node, design.group_of(vm.id) is None, *map(state_by_lun.__getitem__, vm.luns)
 
     def can_run(vm: VirtualMachine) -> bool:
+        if vm.node in down.nodes:
+            return False
         if vm.node not in active_members and design.group_of(vm.id) is not None:
             return False
         return case.reaches_disks(vm, vm.node) or case.carrier_of(vm, vm.node) is not None

@@ -20,6 +20,7 @@ from designer.infrastructure.topology.down import Down
 from designer.infrastructure.topology.reach import partitions
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.health import down_nodes, has_failed_witness
 from designer.model.policy import QuorumMode
 from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
@@ -135,14 +136,21 @@ def has_movable_witness(design: Design) -> bool:
     return design.replica is None and bool(witness_vote_configured(design)) and not is_only_voter
 
 
+def down_at_start(design: Design) -> Down:
+    """Return what the design records as down already. The pool drives of such a node have missed writes."""
+    nodes = down_nodes(design)
+    return Down(nodes=nodes, stale=nodes.intersection(design.pool_by_node), witness=has_failed_witness(design))
+
+
 def initial_votes(design: Design) -> Votes:
-    """The votes of the settled cluster before anything fails, all nodes up."""
-    return settled_votes(design, tuple(node.id for node in design.nodes), Down())
+    """The votes of the settled cluster before anything more fails."""
+    down = down_at_start(design)
+    return settled_votes(design, tuple(node.id for node in design.nodes if node.id not in down.nodes), down)
 
 
 def initial_quorum(design: Design) -> Quorum:
     """Count the votes before anything fails. Its ``gathered`` votes are those that can be reached."""
-    return count_votes(design, initial_votes(design), Down())
+    return count_votes(design, initial_votes(design), down_at_start(design))
 
 
 def is_witness_unreachable(design: Design) -> bool:
@@ -156,7 +164,7 @@ def reachable_witness_vote(design: Design) -> int:
 
     A static vote that cannot be reached still counts towards :attr:`Votes.total`, and so towards the majority.
     """
-    return 0 if is_witness_unreachable(design) else initial_votes(design).witness
+    return 0 if has_failed_witness(design) or is_witness_unreachable(design) else initial_votes(design).witness
 
 
 def settled_votes(

@@ -10,6 +10,7 @@ from collections.abc import Hashable, Iterable, Iterator, Sequence
 from msgspec import Struct
 
 from designer.infrastructure.storage.failover_table import DataLoss
+from designer.model.health import paused_nodes
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.cluster.condition import Case
@@ -205,5 +206,7 @@ def _available_options(recovery: RecoveryState, vm: VirtualMachine) -> tuple[Fai
     for other, verdict in others:
         if verdict.node is not None:
             loads.add(other, verdict.node)
-    unclaimed = claims.open(vm.id, options(case, vm, recovery.quorum.active_members))
+    paused = paused_nodes(case.design)
+    offered = (way for way in options(case, vm, recovery.quorum.active_members) if way.node not in paused)
+    unclaimed = claims.open(vm.id, tuple(offered))
     return tuple(option for option in unclaimed if loads.admits(option.node, vm, needed_mib(vm)))

@@ -15,6 +15,7 @@ from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.volumes import leaves_volumes_behind
 from designer.model.design import Design
 from designer.model.era import facts
+from designer.model.health import paused_nodes
 from designer.model.node import Node
 from designer.model.policy import EnablerProduct, FailoverPolicy
 from designer.model.workload import ResourceGroup, StartPriority, VirtualMachine
@@ -55,6 +56,13 @@ class Choices:
         for node_id, option in self.by_node.items():
             nodes.setdefault(option.effort, []).append(node_id)
         return [(nodes[kind], frozenset(nodes[kind]) - self.preferable) for kind in sorted(nodes)]
+
+
+def without_paused(design: Design, offered: Choices) -> Choices:
+    """Leave out the nodes that the design records as paused. A simulation keeps track of its paused nodes itself."""
+    for node_id in paused_nodes(design):
+        offered = offered.without(node_id)
+    return offered
 
 
 def options(case: Case, vm: VirtualMachine, node_ids: tuple[str, ...]) -> tuple[FailoverOption, ...]:

@@ -11,7 +11,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
-from designer.resilience.failover.options import choices
+from designer.resilience.failover.options import choices, without_paused
 from designer.resilience.network.migration_path import path_between
 
 _ERAS_WITHOUT_IT = frozenset({Era.W2008R2, Era.W2008R2SP1, Era.W2012})
@@ -41,7 +41,8 @@ def migration_targets(
     if source.id not in active_members or not is_protected(design, vm):
         return
     done = (restart.effort, restart.changes) if restart and restart.changes else (FailoverKind.LOCAL, ())
-    cut, options = nodes_without_uplink(design, case.down), choices(case, vm, active_members).by_node.values()
+    cut = nodes_without_uplink(design, case.down)
+    options = without_paused(design, choices(case, vm, active_members)).by_node.values()
     able = [design.node(way.node) for way in options if (way.effort, way.changes) == done and way.node not in cut]
     for target in sorted(able, key=lambda node: node.site != source.site):
         if not vm.is_vm or _can_migrate(case, vm, source, target):

@@ -23,6 +23,7 @@ from designer.resilience.failover.options import (
     is_tried_in_vain,
     neighbour_of,
     preferred_owners,
+    without_paused,
 )
 from designer.resilience.failover.representatives import storage_classes, vm_classes, with_luns_of_class
 
@@ -31,7 +32,7 @@ class Failover:
     """The options of the representative ``vm``. They hold for the VMs like it, each in its own order of preference."""
 
     def __init__(self, case: Case, quorum: Quorum, vm: VirtualMachine, nodes: tuple[str, ...]) -> None:
-        home, offered = case.before.node_of(vm.id), choices(case, vm, nodes)
+        home, offered = case.before.node_of(vm.id), without_paused(case.design, choices(case, vm, nodes))
         self.vm = vm
         self.choices = offered.without(home) if is_passed_on(case, vm) else offered
         self.stays_failed = quorum.is_active_member(home) and not fails_over(case, vm)

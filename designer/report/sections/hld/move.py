@@ -16,7 +16,7 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
     inventory = current_state_section(estate, removed_since_issue(evidence))
     blocks: list[Block] = list(inventory.blocks) if inventory else []
     if evidence.today is not None:
-        blocks[:0] = state_blocks(evidence.today, is_review=evidence.is_review)
+        blocks[:0] = state_blocks(evidence, evidence.today)
     if design.is_in_service:
         return Section(msg("Current state"), tuple(blocks)) if blocks else None
     rows: list[tuple[Cell, Message]] = []

@@ -8,7 +8,7 @@ from designer.assessment.conclusion import every_target
 from designer.assessment.requirement_table.failure_rows import site_loss_results
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable, judged_table
-from designer.assessment.requirement_table.unknown_rows import is_unknown
+from designer.assessment.review.causes import MISSING_VALUE, review_causes
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, as_message, capitalised, msg, msg_n, sentences, with_full_stop, with_label
 from designer.comparison.diff.from_today import changes_from
@@ -92,10 +92,12 @@ class ClientAdvice:
 
     @property
     def _state(self) -> Message:
-        points = self.requirements.open_points
-        if points and all(is_unknown(point.rows[0]) for point in points):
+        causes = review_causes(self.chosen)
+        if any(cause.is_present_fault and cause.is_serious for cause in causes):
+            return msg("The cluster has faults that need repair now")
+        if causes and all(cause.key == MISSING_VALUE for cause in causes):
             return msg("We need more information to assess the cluster")
-        if points:
+        if causes:
             return msg("The cluster has weak points that need attention")
         return msg("We found nothing in the cluster that needs attention")
 

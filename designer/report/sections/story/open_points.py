@@ -31,8 +31,6 @@ from designer.report.content import Cell, Column, Row, Table, Tone
 
 OPEN_POINTS = msg("Open points")
 _MOST_LINES, _MOST_RESULTS = 5, 3
-_MOST_LINES_IN_REVIEW = 7
-"""A review's summary has no price and no decision, and so more room."""
 _COLUMNS = (Column(msg("Subject"), share=3), Column(msg("Result"), share=4), Column(msg("Action"), share=4))
 _SELF_EXPLANATORY = frozenset({RowId.RUNNING, RowId.DATA_REDUCTION, RowId.VENDOR_SUPPORT})
 
@@ -59,9 +57,8 @@ def all_points(table: RequirementTable) -> list[ShownPoint]:
 
 def leading_points(table: RequirementTable) -> list[ShownPoint]:
     """Return the points for which a page has room, the missed ones first."""
-    most_lines = _MOST_LINES_IN_REVIEW if table.is_review else _MOST_LINES
-    points = all_points(table)[:most_lines]
-    while len(points) > 1 and sum(len(point.lines) for point in points) > most_lines:
+    points = all_points(table)[:_MOST_LINES]
+    while len(points) > 1 and sum(len(point.lines) for point in points) > _MOST_LINES:
         points.pop()
     return points
 

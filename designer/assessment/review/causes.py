@@ -1,0 +1,159 @@
+"""Sort the open findings and rows of Today into causes, the worst first.
+
+What is broken right now comes first. All other causes are those that remain after its repair, so a server that is down
+does not also appear as a lack of memory.
+"""
+
+from collections.abc import Iterator, Sequence
+from copy import replace
+from operator import is_
+
+from designer.analysis.finding import Finding
+from designer.analysis.rules import health
+from designer.analysis.run import RULES, analyse
+from designer.assessment.assess import Assessment
+from designer.assessment.requirement_table.condition_rows import row_judging
+from designer.assessment.requirement_table.row import RequirementRow, RowId, Status
+from designer.assessment.requirement_table.table import RequirementTable, judged_table
+from designer.assessment.requirement_table.unknown_rows import is_unknown
+from designer.assessment.review.cause import OpenFindings, Purchase, ReviewCause, UnsizedCost, has_error, messages_of
+from designer.assessment.review.memory import memory_causes
+from designer.assessment.review.quorum import votes_cause, witness_cause
+from designer.assessment.review.replication import lagging_copy_cause, no_copy_cause
+from designer.base.grouping import group_by
+from designer.base.ids import next_id
+from designer.base.memoize import memoize
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, with_full_stop, with_label
+from designer.model.design import Design
+from designer.model.health import as_healthy
+from designer.model.link import NetworkLink
+
+MISSING_VALUE = "missing-value"
+"""The key of a cause that only asks for a value which nobody has given."""
+_PRESENT_FAULTS = tuple(rule.id for rule in health.RULES)
+_OTHER_SERIOUS, _OTHER = "other-serious", "other"
+_WORST_FIRST = (
+    *_PRESENT_FAULTS,
+    # VMs cannot run, or a single server stops them.
+    *("QU21", "ST35", RowId.RUNNING, "SF01"),
+    # The whole cluster stops.
+    *("witness", "votes"),
+    # Data is lost.
+    *("BK01", "BK04", RowId.RANSOMWARE, "no-copy", "HR07", "lagging-copy"),
+    # Some VMs stay off.
+    *("memory", _OTHER_SERIOUS, "SF02", "SF03", MISSING_VALUE, "CL26", "CL25"),
+    # Recovery is slow, or one part has no spare.
+    *("QU23", "QU14", "ST17", "NE06", "NE10", "NE07", "NE08", "NE21", "MG04", "memory-on-site"),
+    _OTHER,
+)
+_NEED_NO_PURCHASE = (
+    *("ST06", "ST10", "ST11", "ST19", "ST21", "ST32", "ST35", "ST39", "ST50", "ST57", "ST58", "ST61"),
+    *("HR11", "HR16", "HR17", "CL08", "CL1", "CL21", "CL22", "CL24", "CL25", "CL26", "CL3", "CL49"),
+    *("QU07", "QU1", "QU22", "QU23", "ME05", "ME06", "ME13", "MG02", "MG08", "MG11", "MG13"),
+    *("NE01", "NE03", "NE04", "NE16", "NE17", "NE18", "NE28", "NE29", "NE30"),
+)
+"""The rules whose remedy is a setting or a task, by their id or its beginning."""
+_MAY_NEED_PURCHASE = ("CL17", "CL19", "CL34", "QU14")
+"""The exceptions among those."""
+_TITLES = {
+    "CL19": msg("Name services depend on the cluster"),
+    "CL26": msg("The VMs of one service fail together"),
+}
+"""Plainer titles than those of the rules."""
+_MOST_FINDINGS = 3
+
+
+@memoize(same=is_)
+def review_causes(today: Assessment) -> tuple[ReviewCause, ...]:
+    """Return the causes. Each open error and warning belongs to exactly one of them."""
+    design = as_healthy(today.design)
+    table = judged_table(today if design is today.design else today.of_other_design(design))
+    findings = OpenFindings(analyse(today.design, today.today))
+
+    shared = [take(design, findings) for take in (votes_cause, witness_cause, no_copy_cause, lagging_copy_cause)]
+    causes = [*filter(None, shared), *memory_causes(design, findings, table)]
+    by_rule = group_by(findings.left, lambda finding: (finding.rule, finding.outage_cause))
+    causes += (_of_one_rule(design, alike) for alike in by_rule.values())
+    causes += _of_other_rows(table, {row_id for cause in causes for row_id in cause.row_ids})
+    return tuple(sorted(causes, key=_rank))
+
+
+def _rank(cause: ReviewCause) -> int:
+    if cause.key == MISSING_VALUE and {RowId.SERVER, RowId.SITE}.isdisjoint(cause.row_ids):
+        return len(_WORST_FIRST)  # the results of failures are known without this value
+    if cause.key in _WORST_FIRST:
+        return _WORST_FIRST.index(cause.key)
+    return _WORST_FIRST.index(_OTHER_SERIOUS if cause.is_serious else _OTHER)
+
+
+def _of_one_rule(design: Design, findings: Sequence[Finding]) -> ReviewCause:
+    """Describe the cause in the words of the rule's first findings."""
+    rule = next(rule for rule in RULES if rule.id == findings[0].rule)
+    told = findings[:_MOST_FINDINGS]
+    explanation = messages_of(told)
+    if more := len(findings) - len(told):
+        further = msg_n("We found {n} more such case.", "We found {n} more such cases.", more)
+        explanation = sentences(explanation, further)
+    is_present_fault = rule.id in _PRESENT_FAULTS
+    return ReviewCause(
+        rule.id,
+        _TITLES.get(rule.id, rule.title),
+        explanation,
+        sentences(*dict.fromkeys(finding.remedy for finding in told)),
+        _cost_of_rule(design, findings),
+        is_serious=has_error(findings),
+        findings=tuple(findings),
+        row_ids=tuple(filter(None, (row_judging(design, finding) for finding in findings))),
+        is_present_fault=is_present_fault,
+    )
+
+
+def _cost_of_rule(design: Design, findings: Sequence[Finding]) -> Purchase | UnsizedCost:
+    rule = findings[0].rule
+    if rule == "QU14" and len(design.network_links) == 1:
+        return Purchase(design, _with_second_link(design, design.network_links[0]))
+    is_free = rule.startswith(_NEED_NO_PURCHASE) and rule not in _MAY_NEED_PURCHASE
+    return UnsizedCost.NO_PURCHASE if is_free else UnsizedCost.NOT_ESTIMATED
+
+
+def _with_second_link(design: Design, link: NetworkLink) -> Design:
+    second = link.evolve(id=next_id("link-", design.by_id), route="", switches=(), owned=False)
+    return design.evolve(network_links=(link, second))
+
+
+def _of_other_rows(table: RequirementTable, explained_ids: set[str]) -> Iterator[ReviewCause]:
+    """Yield a cause for each open point of the requirements that no finding explains."""
+    for point in table.open_points:
+        rows = [row for row in table.summed_up(point) if not row.is_finding]
+        rows = [row for row in rows if row.id not in explained_ids or is_unknown(row)]
+        if not rows:
+            continue
+        cause = ReviewCause(
+            rows[0].id,
+            rows[0].title,
+            _results_text(rows),
+            with_full_stop(point.action),
+            UnsizedCost.NOT_ESTIMATED,
+            is_serious=point.status is Status.MISSED,
+            row_ids=tuple(row.id for row in rows),
+        )
+        yield _as_question(cause, rows) if is_unknown(rows[0]) else cause
+
+
+def _results_text(rows: Sequence[RequirementRow]) -> Message:
+    texts = []
+    for row in rows:
+        result = row.whole_result if len(rows) == 1 else with_label(row.title, row.whole_result)
+        texts += [sentence_of(result), msg("Required: {required}.", required=row.required) if row.is_target else None]
+    return sentences(*texts)
+
+
+def _as_question(cause: ReviewCause, rows: Sequence[RequirementRow]) -> ReviewCause:
+    subjects = tuple(msg("“{title}”", title=subject) for subject in dict.fromkeys(row.subject for row in rows))
+    return replace(
+        cause,
+        key=MISSING_VALUE,
+        title=msg("We lack information"),
+        explanation=msg("Without it, we cannot assess {subjects}.", subjects=subjects),
+        cost=UnsizedCost.NO_PURCHASE,
+    )

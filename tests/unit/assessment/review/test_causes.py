@@ -1,0 +1,133 @@
+"""The causes of a review: each finding has one, and each remedy works."""
+
+from collections import Counter
+from functools import cache
+from random import Random
+
+import pytest
+
+from designer.analysis.finding import Severity
+from designer.analysis.headroom import checked_headroom
+from designer.analysis.run import analyse
+from designer.assessment.assess import Assessment
+from designer.assessment.review.cause import UnsizedCost
+from designer.assessment.review.causes import review_causes
+from designer.model.array import PairState, ReplicationMode
+from designer.model.node import NodeCondition
+from designer.model.note import Waiver
+from designer.model.storage.catalogue import STORAGE_REPLICA
+from designer.model.witness import WitnessKind
+from tests.support.designs import changed
+from tests.support.today import seeded_today, with_faults, with_today
+
+SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.release) for seed in range(10, 100))]
+PRESENT_FAULTS = {"ST61", "ST62", "CL48", "CL49", "QU22"}
+
+
+def causes_of(design):
+    return {cause.key: cause for cause in review_causes(Assessment(design))}
+
+
+def rules_of(design):
+    return {finding.rule for finding in analyse(design)}
+
+
+@cache
+def neglected():
+    """A 2+2 whose witness is on one of its VMs, with a vote removed, a volume without a copy and one that lags."""
+    today = with_today(STORAGE_REPLICA).today
+    host = next(vm for vm in today.vms if vm.node == "p1")
+    first, *_, last = (lun for lun in today.luns if lun.r2)
+    today = changed(changed(today, "luns", first.id, mode=ReplicationMode.ASYNC), "luns", last.id, r2=None)
+    witness = today.witness.evolve(kind=WitnessKind.FILE_SHARE, site="site-p", hosted_by=host.id)
+    return changed(today.evolve(witness=witness), "nodes", "s2", votes=0)
+
+
+def test_what_stops_the_cluster_comes_before_lost_data_and_memory():
+    assert list(causes_of(neglected()))[:5] == ["witness", "votes", "no-copy", "lagging-copy", "memory"]
+
+
+def test_a_witness_that_trips_several_rules_is_one_cause():
+    assert {"QU02", "QU08"} <= {finding.rule for finding in causes_of(neglected())["witness"].findings}
+
+
+def test_a_removed_vote_comes_back_without_a_purchase():
+    votes = causes_of(neglected())["votes"]
+
+    assert votes.cost is UnsizedCost.NO_PURCHASE
+    assert neglected().name_of("s2") in str(votes.remedy)
+
+
+def test_a_smaller_site_gets_the_servers_that_it_lacks():
+    after = causes_of(with_today(STORAGE_REPLICA, 3, 1).today)["votes"].cost.after
+
+    assert len(after.nodes_in("site-s")) == 3
+    assert "QU04" not in rules_of(after)
+
+
+def test_synchronous_replication_is_not_advised_beyond_its_latency():
+    today = neglected()
+    far = today.evolve(replication_links=tuple(link.evolve(rtt_us=40_000) for link in today.replication_links))
+    far = far.evolve(network_links=tuple(link.evolve(rtt_us=40_000) for link in today.network_links))
+
+    assert "Switch" in str(causes_of(today)["lagging-copy"].remedy)
+    assert "Switch" not in str(causes_of(far)["lagging-copy"].remedy)
+
+
+def test_an_accepted_finding_is_no_cause():
+    accepted = neglected().evolve(waivers=(Waiver(rule="ST05", reason="The ERP is being retired."),))
+
+    assert "no-copy" not in causes_of(accepted)
+
+
+def test_present_faults_come_first_and_leave_the_other_causes_as_they_are():
+    mirrored = next(lun for lun in neglected().luns if lun.r2)
+    ill = changed(neglected(), "luns", mirrored.id, state=PairState.SUSPENDED, free_gib=0)
+    ill = changed(ill, "nodes", "s1", condition=NodeCondition.PAUSED)
+
+    assert list(causes_of(ill)) == ["ST61", "ST62", "CL49", *causes_of(neglected())]
+
+
+@pytest.mark.parametrize(("free_percent", "is_reported"), [(9, True), (11, False)])
+def test_a_volume_is_nearly_full_below_a_tenth(free_percent, is_reported):
+    today = with_today().today
+    lun = today.luns[0]
+    measured = changed(today, "luns", lun.id, free_gib=lun.r1.size_gib * free_percent // 100)
+
+    assert ("ST62" in rules_of(measured)) == is_reported
+
+
+@pytest.mark.parametrize(("delay_ms", "threshold", "is_reported"), [(2000, 120, True), (2000, 30, False)])
+def test_heartbeats_of_more_than_a_minute_are_a_warning(delay_ms, threshold, is_reported):
+    today = with_today().today
+    heartbeat = today.cluster.heartbeat.evolve(same_subnet_delay_ms=delay_ms, same_subnet_threshold=threshold)
+
+    assert ("QU23" in causes_of(today.evolve(cluster=today.cluster.evolve(heartbeat=heartbeat)))) == is_reported
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("seed", SEEDS)
+def test_each_open_error_and_warning_belongs_to_exactly_one_cause(seed):
+    today = with_faults(seeded_today(seed), Random(seed))
+    findings = [finding for finding in analyse(today) if finding.severity is not Severity.INFO]
+
+    causes = review_causes(Assessment(today))
+
+    assert Counter(finding for cause in causes for finding in cause.findings) == Counter(findings)
+    are_present = [cause.key in PRESENT_FAULTS for cause in causes]
+    assert are_present == sorted(are_present, reverse=True)
+    assert len({str(cause.remedy) for cause in causes}) == len(causes)
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("seed", SEEDS)
+def test_the_advised_memory_is_enough(seed):
+    design = seeded_today(seed)
+    for key in ("memory", "memory-on-site"):
+        if cause := causes_of(seeded_today(seed)).get(key):
+            for node in cause.cost.after.nodes:
+                if node.memory_mib > design.node(node.id).memory_mib:
+                    design = changed(design, "nodes", node.id, memory_mib=node.memory_mib)
+
+    assert "ME01" not in rules_of(design)
+    assert checked_headroom(design).meets(design.cluster.targets.headroom_percent)
