@@ -19,7 +19,7 @@ def can_pairs_add_harm(design: Design) -> bool:
     singles = (evaluation for kind, evaluation in single_evaluations(design) if kind is FailureKind.NODE)
     alone = {evaluation.instants[0][0].id: evaluation.effect for evaluation in singles}
     votes = at_start(design).votes
-    class_of = {node.id: _class_of(design, node, votes.of((node.id,)), alone[node.id]) for node in design.nodes}
+    class_of = {key: _class_of(design, design.node(key), votes.of((key,)), effect) for key, effect in alone.items()}
     pairs = {tuple(class_of[node.id] for node in pair): pair for pair in node_pairs(design).values()}
     return any(_can_add_harm(design, failing(pair), [alone[node.id] for node in pair]) for pair in pairs.values())
 

@@ -19,6 +19,7 @@ ROOT = Path(__file__).parents[2]
 _OWN = {
     "The summary, and what the slides share with it": ("report/sections/summary.py", "report/sections/story/*.py"),
     "The table of requirements": ("assessment/requirement_table/*.py", "report/sections/requirements.py"),
+    "The causes of a review": ("assessment/review/*.py",),
     "What the options and the summary share with Compare": (
         "comparison/assumptions.py",
         "comparison/summary/alike.py",

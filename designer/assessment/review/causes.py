@@ -47,14 +47,12 @@ _WORST_FIRST = (
     _OTHER,
 )
 _NEED_NO_PURCHASE = (
-    *("ST06", "ST10", "ST11", "ST19", "ST21", "ST32", "ST35", "ST39", "ST50", "ST57", "ST58", "ST61"),
-    *("HR11", "HR16", "HR17", "CL08", "CL1", "CL21", "CL22", "CL24", "CL25", "CL26", "CL3", "CL49"),
-    *("QU07", "QU1", "QU22", "QU23", "ME05", "ME06", "ME13", "MG02", "MG08", "MG11", "MG13"),
-    *("NE01", "NE03", "NE04", "NE16", "NE17", "NE18", "NE28", "NE29", "NE30"),
+    *("ST06", "ST10", "ST11", "ST19", "ST21", "ST35", "ST39", "ST50", "ST57", "ST58", "ST61", "HR11", "HR16", "HR17"),
+    *("CL08", "CL10", "CL11", "CL12", "CL13", "CL14", "CL16", "CL21", "CL22", "CL24", "CL25", "CL26", "CL30", "CL31"),
+    *("CL32", "CL33", "CL35", "CL49", "QU03", "QU07", "QU10", "QU11", "QU12", "QU16", "QU17", "QU22", "QU23"),
+    *("ME06", "ME13", "MG02", "MG08", "MG11", "NE01", "NE03", "NE04", "NE17", "NE18", "NE28", "NE29", "NE30"),
 )
-"""The rules whose remedy is a setting or a task, by their id or its beginning."""
-_MAY_NEED_PURCHASE = ("CL17", "CL19", "CL34", "QU14")
-"""The exceptions among those."""
+"""The rules whose remedy is a setting or a task."""
 _TITLES = {
     "CL19": msg("Name services depend on the cluster"),
     "CL26": msg("The VMs of one service fail together"),
@@ -112,8 +110,7 @@ def _cost_of_rule(design: Design, findings: Sequence[Finding]) -> Purchase | Uns
     rule = findings[0].rule
     if rule == "QU14" and len(design.network_links) == 1:
         return Purchase(design, _with_second_link(design, design.network_links[0]))
-    is_free = rule.startswith(_NEED_NO_PURCHASE) and rule not in _MAY_NEED_PURCHASE
-    return UnsizedCost.NO_PURCHASE if is_free else UnsizedCost.NOT_ESTIMATED
+    return UnsizedCost.NO_PURCHASE if rule in _NEED_NO_PURCHASE else UnsizedCost.NOT_ESTIMATED
 
 
 def _with_second_link(design: Design, link: NetworkLink) -> Design:

@@ -7,6 +7,7 @@ from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.topology.carriers import is_cut_with_routes
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
+from designer.model.health import down_nodes
 from designer.model.node import Node
 from designer.model.products import mediator_of
 from designer.model.site import SiteRole
@@ -19,7 +20,9 @@ def node_pairs(design: Design) -> dict[str, tuple[Node, Node]]:
     if primary is None or secondary is None:
         return {}
     pairs = product(cluster.nodes_in(primary.id), cluster.nodes_in(secondary.id))
-    return {f"node:{first.id}+node:{second.id}": (first, second) for first, second in pairs}
+    down = down_nodes(design)
+    running = ((first, second) for first, second in pairs if down.isdisjoint((first.id, second.id)))
+    return {f"node:{first.id}+node:{second.id}": (first, second) for first, second in running}
 
 
 def stretched_events(design: Design, primary: str, secondary: str) -> Iterator[str]:

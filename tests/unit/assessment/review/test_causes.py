@@ -40,7 +40,8 @@ def neglected():
     first, *_, last = (lun for lun in today.luns if lun.r2)
     today = changed(changed(today, "luns", first.id, mode=ReplicationMode.ASYNC), "luns", last.id, r2=None)
     witness = today.witness.evolve(kind=WitnessKind.FILE_SHARE, site="site-p", hosted_by=host.id)
-    return changed(today.evolve(witness=witness), "nodes", "s2", votes=0)
+    small = changed(today.evolve(witness=witness), "nodes", "s1", memory_mib=160 * 1024)
+    return changed(small, "nodes", "s2", votes=0, memory_mib=160 * 1024)
 
 
 def test_what_stops_the_cluster_comes_before_lost_data_and_memory():

@@ -1,6 +1,7 @@
 """The review of Today, the document of a variant that changes it, and that of a new cluster beside it."""
 
 import re
+from copy import replace
 from functools import cache
 from io import BytesIO
 from math import ceil
@@ -9,7 +10,6 @@ import pytest
 from pypdf import PdfReader
 
 from designer.analysis.finding import Finding, Severity
-from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import steady_traffic
 from designer.assessment.failure_names import PartClass, class_name
@@ -17,6 +17,7 @@ from designer.assessment.requirement_table.condition_rows import row_judging
 from designer.assessment.requirement_table.move_rows import evacuation_row
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import judged_table
+from designer.assessment.review.causes import review_causes
 from designer.assets.translations import translator
 from designer.base.texts import msg
 from designer.comparison.assumptions import assumptions_of
@@ -56,7 +57,8 @@ from designer.report.sections.bill.table import bill_table
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.scope import current_state_section
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.open_points import leading_points
+from designer.report.sections.story.review import cost_text, leading_causes
+from designer.report.slides.wording import SlideWording
 from designer.runbook.assemble import assemble as runbook_of
 from tests.support.designs import changed, changed_all
 from tests.support.documents import assemble, gather
@@ -98,12 +100,43 @@ def text_of(chapter):
 
 @pytest.mark.parametrize("design_id", [TODAY_ID, COPY_ID, NEW_ID])
 def test_current_state_has_todays_memory_witness_and_resiliency_findings(design_id):
-    findings = [finding for finding in analyse(project().today) if finding.rule in {"ME01", "QU02", "CL24"}]
-    assert {"ME01", "QU02", "CL24"} == {finding.rule for finding in findings}
+    causes = review_causes(Assessment(project().today))
+    assert {"ME01", "QU02", "CL24"} <= {finding.rule for cause in causes for finding in cause.findings}
 
-    text = text_of(chapters(design_id)[str(Chapter.CURRENT_STATE.heading)])
+    rows = rows_of(chapters(design_id)[str(Chapter.CURRENT_STATE.heading)], "today-rows")
 
-    assert [finding.rule for finding in findings if str(finding.message).rstrip(".") not in text] == []
+    assert [row[1] for row in rows] == [str(cause.explanation) for cause in causes]
+
+
+def test_the_summary_the_chapter_and_the_slides_give_the_same_causes_remedies_and_costs():
+    review = chapters(TODAY_ID)
+    in_summary = rows_of(review["Summary"], "open-points")
+    in_chapter = [[title, remedy, cost] for title, _, remedy, cost in rows_of(review["Current state"], "today-rows")]
+    evidence = gather(project(), translator("en"), FallbackRuler(), design_id=TODAY_ID)
+    on_slide = SlideWording(ClientAdvice(evidence)).lines("decision/open-points")
+
+    assert len(in_summary) > 2
+    assert in_summary == in_chapter[: len(in_summary)]
+    assert all(part in str(item) for row, item in zip(in_summary[:3], on_slide, strict=False) for part in row)
+
+
+def test_the_summary_of_a_review_tells_the_loss_of_a_server_and_of_each_site():
+    server, primary, secondary = rows_of(chapters(TODAY_ID)["Summary"], "results")
+
+    assert "server" in server[0]
+    assert "all 40\u00a0VMs stop" in primary[1].replace("40 VMs", "40\u00a0VMs")  # its witness is there
+    assert "secondary" in secondary[0]
+
+
+def test_added_memory_is_priced_only_with_an_indicative_budget():
+    cause = next(cause for cause in review_causes(Assessment(project().today)) if cause.key == "memory")
+    sizes = zip(cause.cost.before.nodes, cause.cost.after.nodes, strict=True)
+    euros = 20 * sum(after.memory_mib - before.memory_mib for before, after in sizes) / 1024  # the rate for 1 GiB
+    evidence = gather(project(), translator("en"), FallbackRuler(), design_id=TODAY_ID)
+    without_budget = project().evolve(document=project().document.evolve(indicative_budget=False))
+
+    assert int(re.sub(r"\D", "", str(cost_text(cause, evidence)))) == pytest.approx(euros, rel=0.05)
+    assert not re.search(r"\d", str(cost_text(cause, replace(evidence, project=without_budget))))
 
 
 def test_a_review_has_no_options_implementation_bill_or_decision():
@@ -202,6 +235,17 @@ def test_the_draft_of_an_improvement_does_not_replace_the_review(tmp_path):
     assert sorted(path.name for path in tmp_path.glob("*.pdf")) == ["hld.pdf", "review-hld.pdf"]
 
 
+@pytest.mark.slow
+def test_issuing_a_review_puts_its_drafts_away(tmp_path):
+    order = HandoverOrder(tmp_path, {Deliverable.HLD: ("pdf",)}, design_id=TODAY_ID)
+    export_handover(project(), order)
+
+    export_handover(project(), replace(order, version="1.0"))
+
+    assert [path.name for path in tmp_path.glob("*.pdf")] == ["hld.pdf"]
+    assert [path.name for path in tmp_path.glob("draft*/*.pdf")] == ["review-hld.pdf"]
+
+
 def recorded(design):
     return edited(Project(designs=(design.evolve(id=TODAY_ID),)), MarkToday(TODAY_ID, "Today"))
 
@@ -227,9 +271,9 @@ def test_a_lone_switch_and_a_lone_link_are_one_finding_each():
 
 
 def test_a_lone_switch_and_a_lone_link_reach_the_summary():
-    points = leading_points(judged_table(Assessment(with_one_switch_and_link())))
+    causes = leading_causes(Assessment(with_one_switch_and_link()))
 
-    assert {"Add a second switch", "Add a second link"} <= {" ".join(str(point.action).split()[:4]) for point in points}
+    assert {"NE06", "QU14"} <= {cause.key for cause in causes}
 
 
 def test_replication_over_the_routes_gains_from_a_faster_route():
@@ -263,10 +307,10 @@ def test_the_memory_action_names_the_servers_that_its_own_failure_leaves_short()
 
 def test_only_a_review_has_todays_actions_and_gives_each_once():
     review, plan = (rows_of(chapters(key)["Current state"], "today-rows") for key in (TODAY_ID, COPY_ID))
-    actions = [action for _, _, action in review if action != "As above"]
+    remedies = [remedy for _, _, remedy, _ in review]
 
     assert plan == [row[:2] for row in review]
-    assert len(actions) == len(judged_table(Assessment(project().today)).open_points)
+    assert len(set(remedies)) == len(remedies)
 
 
 def test_links_that_are_ordered_for_assumed_writes_ask_to_confirm_the_write_rate():
