@@ -169,6 +169,10 @@ def _as_collected(estate: Inventory, collected: CollectedCluster, options: Impor
         assumptions.append(_DEFAULT_LINKS)
     elif not design.is_single_site:
         assumptions.append(_UNSEEN_LINKS)
+    if design.arrays:
+        assumptions.append(
+            msg("Each host is assumed to reach its array through two Fibre Channel adapters and fabrics.")
+        )
     if storage is not None and storage is not recognised:
         assumptions += storage_assumptions(storage.product, has_volumes=bool(collected.shared_volumes))
     return Draft(estate.origin, design, lines, (*assumptions, *workload.assumptions))

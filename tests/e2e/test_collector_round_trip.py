@@ -58,7 +58,8 @@ UNSEEN = {
 }
 """What Windows cannot see: the links and paths, the arrays' capacity and licences, and what a guest runs.
 
-The seeded clusters also have no switches and no mediator, and Windows does not know the drives of a single host.
+The seeded clusters also have no switches, mediator or RDMA, and have the usual host adapters and fabrics. The drives of
+a single host are compared only in that they are unknown.
 """
 NOT_OF_THE_CLUSTER = {
     "design": {"id", "label", "layout", "platform", "orders_by_need"},

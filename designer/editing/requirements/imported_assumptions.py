@@ -21,7 +21,7 @@ from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.labels.role_texts import unknown_guests_text
-from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import computer_name
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
@@ -97,6 +97,12 @@ def _has_default_storage_and_links(design: Design, _found: _Match) -> bool:
 def _has_default_links(design: Design, _found: _Match) -> bool:
     links: tuple[NetworkLink | ReplicationLink, ...] = (*design.network_links, *design.replication_links)
     return all({ValueKind.BANDWIDTH, ValueKind.LATENCY}.isdisjoint(link.set_values) for link in links)
+
+
+def _has_two_fibre_channel_paths(design: Design, _found: _Match) -> bool:
+    hosts = (design.node(link.node) for link in design.san_links)
+    has_two = all(node.hbas == design.site(node.site).fabrics == 2 for node in hosts)
+    return bool(design.arrays) and not design.uses_iscsi and has_two
 
 
 def _has_only_replicated_vms(design: Design, _found: _Match) -> bool:
@@ -227,6 +233,9 @@ _ABOUT_IMPORTED_CLUSTER: dict[str, _Condition] = {
     r"The networks and the links between the sites are those of a new design": _has_default_links,
     r"The inventory does not describe the volumes, .* a copy at each site": _has_only_replicated_vms,
     r"Windows cannot see which volumes are replicated": _has_only_replicated_vms,
+    r"Each host is assumed to reach its array through two": _has_two_fibre_channel_paths,
+    r"The hosts use iSCSI, which": lambda design, _: not design.uses_iscsi,
+    r"RDMA is enabled, but": lambda design, _: all(network.rdma is Rdma.NONE for network in design.networks),
     r"Windows cannot see the links between the sites": _has_default_links,
     r"The inventory does not describe the volumes,": _has_only_synchronous_mirrors,
     r"The inventory does not say whether the arrays have a mediator,": _lacks_mediator,

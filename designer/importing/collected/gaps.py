@@ -54,6 +54,12 @@ def _left_out(collected: CollectedCluster) -> Iterator[Message]:
     ]
     if roles:
         yield msg("Clustered roles other than VMs are not imported: {roles}.", roles=first_few(roles))
+    if any(host.text("DiskBus") == "iSCSI" for host in collected.hosts or ()):
+        yield msg("The hosts use iSCSI, which the design can only show once it has switches. Choose iSCSI to add them.")
+    if any(adapter.flag("Rdma") and adapter.names("Addresses") for adapter in collected.adapters or ()):
+        yield msg(
+            "RDMA is enabled, but the file does not say whether it is RoCE or iWARP. Enter that for each network."
+        )
     if collected.source_groups and not collected.has_storage_replica:
         yield msg("Storage Replica copies volumes to another cluster. The design does not show these copies.")
 

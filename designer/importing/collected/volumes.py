@@ -21,7 +21,7 @@ from designer.importing.collected.matching import MatchedCluster
 from designer.importing.existing_storage import with_stated_mode
 from designer.importing.names import first_few
 from designer.infrastructure.storage.lookup import kind_for
-from designer.model.array import ArrayFamily, ConsistencyGroup, LunCopy, LunPair, PairState
+from designer.model.array import ArrayFamily, ConsistencyGroup, LunCopy, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.pool import Copies
 from designer.model.products import on_pools, product_named, unstretched_product
@@ -41,9 +41,10 @@ _STORAGE_REPLICA = product_named("storage-replica")
 _COPY_COUNTS: tuple[Copies, ...] = (2, 3, 4)
 _MAX_GIB, _MAX_MODEL = 1 << 30, 80
 _COPYING = ("InitialBlockCopy", "BlockCopy", "RecoveringFromLog")
+_UNREAD_VOLUMES = msg("The collector has read no volumes, so they are assumed, with a size that suits the VMs.")
 _UNKNOWN_VOLUMES = msg(
-    "This file is from an earlier collector, and does not say which VM or replication group uses which volume. That is "
-    "assumed. Run the present collector to find out."
+    "The file does not say which volumes each VM and replication group uses, so that is assumed. Check each volume, or "
+    "run the collector of this version."
 )
 
 
@@ -97,14 +98,13 @@ def with_collected_volumes(
     used_ids = {volume_id for volume_ids in homes.values() for volume_id in volume_ids}
     data = [volume for volume in volumes if volume.is_csv or volume.id in used_ids]
     if not data and collected.shared_volumes is None and design.is_stretched:
-        modes = {REPLICATION_MODES.get(group.text("ReplicationMode") or "") for group in groups}
-        stated = frozenset() if None in modes else frozenset(filter(None, modes))
-        unread = msg("The collector has read no volumes, so they are assumed, with a size that suits the VMs.")
-        return with_stated_mode(design, stated), (unread,)
+        return with_stated_mode(design, _modes_of(groups)), (_UNREAD_VOLUMES,)
 
     # 1. The volumes that hold VMs, each with its replication.
     reports_replication = kind_for(product).replicates_by_nodes and (bool(groups) or collected.has_pool)
-    group_by_volume = _replication_groups(data, groups)
+    unlocated = [group for group in groups if not _replicated_by(group, volumes)]
+    group_by_volume = {volume.id: group for group in groups for volume in _replicated_by(group, data)}
+    group_by_volume |= _assumed_groups(unlocated, [volume for volume in data if volume.id not in group_by_volume])
     luns = []
     for volume in data:
         disks_gib = sum(vm.disk_gib or USUAL_DISK_GIB for vm in design.vms if volume.id in homes.get(vm.id, ()))
@@ -137,11 +137,17 @@ def with_collected_volumes(
     )
 
     # 4. What is not known.
-    is_assumed = bool(unplaced and luns) or any("DataVolumes" not in group.properties for group in groups)
+    is_assumed = bool(unplaced and luns) or bool(unlocated)
     if design.is_stretched:
         design = _with_doubtful_mode(design, groups, is_assumed=is_assumed, is_reported=reports_replication)
     assumptions = (_UNKNOWN_VOLUMES if is_assumed else None, _vms_without_volume_text(design, stores))
     return design, tuple(filter(None, assumptions))
+
+
+def _modes_of(groups: Sequence[CollectedProperties]) -> frozenset[ReplicationMode]:
+    """Return the groups' modes; none unless each group has a known one."""
+    modes = {REPLICATION_MODES.get(group.text("ReplicationMode") or "") for group in groups}
+    return frozenset() if None in modes else frozenset(filter(None, modes))
 
 
 def _with_doubtful_mode(
@@ -151,7 +157,7 @@ def _with_doubtful_mode(
     if not is_reported:
         return with_stated_mode(design, frozenset())
     do_volumes_differ = len({(lun.r2 is None, lun.mode) for lun in design.luns if lun.csv}) > 1
-    has_every_mode = all(group.text("ReplicationMode") in REPLICATION_MODES for group in groups)
+    has_every_mode = not groups or bool(_modes_of(groups))
     if has_every_mode and not (is_assumed and do_volumes_differ):
         return design
     return design.evolve(cluster=design.cluster.evolve(is_replication_mode_unknown=True))
@@ -245,14 +251,14 @@ def _assumed_homes(design: Design, vms: Sequence[VirtualMachine], luns: Sequence
     return homes
 
 
-def _replication_groups(
-    data: Sequence[_Volume], groups: Sequence[CollectedProperties]
+def _replicated_by(group: CollectedProperties, volumes: Sequence[_Volume]) -> list[_Volume]:
+    return [volume for volume in volumes if any(map(volume.holds, group.paths("DataVolumes")))]
+
+
+def _assumed_groups(
+    groups: Sequence[CollectedProperties], volumes: Sequence[_Volume]
 ) -> dict[str, CollectedProperties]:
-    """Return each volume's group. One that names no volumes gets the CSV whose name is most like its own."""
-    by_volume: dict[str, CollectedProperties] = {}
-    for group in groups:
-        paths = group.paths("DataVolumes")
-        by_volume |= {volume.id: group for volume in data if any(map(volume.holds, paths))}
+    """Give each group the volume whose name is most like its own. Return the groups by volume id."""
 
     def shared_words(group: CollectedProperties, volume: _Volume) -> int:
         group_words, volume_words = (
@@ -260,12 +266,11 @@ def _replication_groups(
         )
         return len(group_words & volume_words)
 
-    unmatched = [group for group in groups if group not in by_volume.values()]
-    candidates = [(group, volume) for group in unmatched if "DataVolumes" not in group.properties for volume in data]
+    by_volume: dict[str, CollectedProperties] = {}
+    candidates = [(group, volume) for group in groups for volume in volumes]
     for group, volume in sorted(candidates, key=lambda pair: -shared_words(*pair)):
-        if volume.id not in by_volume and group in unmatched:
+        if volume.id not in by_volume and group not in by_volume.values():
             by_volume[volume.id] = group
-            unmatched.remove(group)
     return by_volume
 
 

@@ -423,7 +423,7 @@ def test_an_update_stops_at_the_first_step_for_a_guessed_encoding(open_window, t
     dialog.reject()
 
 
-def test_a_collected_cluster_becomes_today_unless_the_user_chooses_otherwise(window, controller, tmp_path):
+def test_a_collected_cluster_becomes_today_unless_the_user_chooses_otherwise(window, tmp_path):
     hosts = ("HV1", "HV2")
     vm = {"Name": "APP", "ComputerName": "HV1", "ProcessorCount": 2, "MemoryStartup": 8 << 30, "DiskSize": 9 << 30}
     collected = {
@@ -434,6 +434,7 @@ def test_a_collected_cluster_becomes_today_unless_the_user_chooses_otherwise(win
     }
     path = tmp_path / "hyper-v.json"
     path.write_text(json.dumps(collected), "utf-8")
+    controller = window._controller
     controller.adopt(Project(), None)
 
     dialog = drop(window, path)

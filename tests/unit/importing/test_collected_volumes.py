@@ -63,6 +63,14 @@ def test_volumes_that_differ_withhold_the_verdict(modes: dict[str, str]) -> None
     assert all(design.lun(lun_id).r2 is not None for vm in design.vms for lun_id in vm.luns)
 
 
+def test_a_group_whose_volume_is_not_found_gives_no_verdict() -> None:
+    source = {"Name": "RG", "IsPrimary": True, "ReplicationMode": "Synchronous", "DataVolumes": "X:"}
+
+    design = imported({}, Replication=[source, source | {"IsPrimary": False}])
+
+    assert has_unknown_failover(design)
+
+
 def test_a_virtual_adapter_does_not_give_the_host_its_speed() -> None:
     speeds = {"NIC1": 1000, "NIC2": 1000, "Team": 2000, "vEthernet (Mgmt)": 10_000}
     adapters = [
