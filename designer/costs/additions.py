@@ -9,11 +9,12 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from copy import replace
 from itertools import zip_longest
+from math import ceil
 
 from designer.base.grouping import group_by
 from designer.base.ids import natural_key
 from designer.base.texts import Message, msg, msg_n, with_aside, with_commas
-from designer.base.units import capacity_text, memory_text, rate_text
+from designer.base.units import MIB_PER_GIB, capacity_text, memory_text, rate_text
 from designer.costs.bom_item import BomItem
 from designer.costs.specifications import (
     ArraySpec,
@@ -116,8 +117,10 @@ def _upgrades(design: Design, part: BomItem, former_kind: str) -> Iterator[BomIt
 
 def _server_additions(old: ServerSpec, new: ServerSpec) -> Iterator[tuple[str, Message, int]]:
     """Yield the kind, the title and the count of what one server gets."""
-    if new.memory_mib > old.memory_mib:
-        yield _addition(Upgrade.MEMORY, new.memory_mib - old.memory_mib, 1)
+    # Windows reports a little less memory than is installed, such as 255.6 of 256 GiB, and modules come in whole GiB.
+    added_gib = ceil(new.memory_mib / MIB_PER_GIB) - ceil(old.memory_mib / MIB_PER_GIB)
+    if added_gib > 0:
+        yield _addition(Upgrade.MEMORY, added_gib * MIB_PER_GIB, 1)
     for cores, count in _more_units(_units(old.processors), _units(new.processors)):
         yield _addition(Upgrade.CPU, cores, count)
     for gib, count in _more_units(_units(old.drives), _units(new.drives)):

@@ -369,5 +369,7 @@ def _others(design: Design) -> Iterator[BomItem]:
     title = None if witness is None else witness_text(witness)
     if witness and title and (count := sum(cluster.witness is not None for cluster in each_cluster(design))):
         yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
-    if paths := tuple(path.id for path in used_witness_paths(design)):
+    # The sites of a cluster that exists already have the internet access over which they reach the cloud.
+    is_over_own_internet = design.changes_today and design.site_with_role(SiteRole.THIRD) is None
+    if not is_over_own_internet and (paths := tuple(path.id for path in used_witness_paths(design))):
         yield BomItem(WITNESS_LINK, PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)

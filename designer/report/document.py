@@ -231,7 +231,7 @@ class DocumentWriter:
 
     def runbook(self, on: str) -> Runbook:
         """Return the runbook that the documents print, with waivers evaluated ``on`` a date."""
-        return self.evidence.chosen.runbook(on)
+        return self.evidence.chosen.runbook(on, self.evidence.project.today)
 
     def warnings(self) -> tuple[Message, ...]:
         """Return what the files lack: their version, characters, Word fields, room on a slide or a scenario."""

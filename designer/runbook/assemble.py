@@ -10,6 +10,7 @@ from designer.assessment.target_texts import required_text
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, as_message, msg, msg_n, sentences, with_label
 from designer.base.units import exact_duration_text
+from designer.comparison.plan.steps import plan_of
 from designer.infrastructure.storage.selection import mirrored_volumes
 from designer.infrastructure.two_clusters.clusters import is_plain_host, local_pools
 from designer.model.design import Design
@@ -25,6 +26,7 @@ from designer.runbook import cmdlets
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.by_architecture.procedures import DesignProcedures, KeyFact
 from designer.runbook.dialect import Dialect, dialect_of
+from designer.runbook.procedures.changing import change_procedure
 from designer.runbook.procedures.witness import TEMPORARY_SHARE
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
@@ -56,12 +58,12 @@ _BLANKS = (
 )
 
 
-def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "") -> Runbook:
+def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "", today: Design | None = None) -> Runbook:
     """Build the runbook, by default in the dialect of the oldest node. Waivers are evaluated ``on`` a date.
 
     Raises :class:`ReportFailed` for a design without nodes. A procedure that does not apply states why.
     """
-    return runbook_of(runbook_procedures(design, dialect), on=on)
+    return runbook_of(runbook_procedures(design, dialect), on=on, today=today)
 
 
 def runbook_procedures(design: Design, dialect: Dialect | None = None) -> DesignProcedures:
@@ -73,10 +75,15 @@ def runbook_procedures(design: Design, dialect: Dialect | None = None) -> Design
     return procedures_of(design, dialect_of(design) if dialect is None else dialect)
 
 
-def runbook_of(own: DesignProcedures, *, on: str = "") -> Runbook:
-    """Build the runbook of these procedures. Waivers are evaluated ``on`` a date."""
+def runbook_of(own: DesignProcedures, *, on: str = "", today: Design | None = None) -> Runbook:
+    """Build the runbook of these procedures. Waivers are evaluated ``on`` a date.
+
+    A design that changes ``today`` begins with those changes, where a new cluster has Build.
+    """
     errors = tuple(_errors(own.design, own.dialect, on))
-    building = () if own.design.is_in_service else own.building()
+    building = [] if own.design.is_in_service else list(own.building())
+    if today is not None and own.design.changes_today and (plan := plan_of(own.design, today)).steps:
+        building.append(change_procedure(plan, own.dialect))
     procedures = (*building, *own.operating())
     offered = (*_BLANKS, *own.parameters())
     blanks = tuple(blank for blank in offered if any(map(blank.is_used_by, procedures)))

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from designer.base.errors import EditRefused
-from designer.comparison.diff.from_today import changes_from
+from designer.comparison.plan.steps import plan_of
 from designer.costs.total import total_of
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.today import MarkToday
@@ -68,8 +68,8 @@ def test_today_stays_as_it_was_recorded(data):
         for design in project.designs:
             if design.changes_today:
                 total = total_of(design, project.prices)
-                changes = changes_from(project.today, design, total.parts)
-                assert sum(cost.amount for change in changes for cost in change.costs) == pytest.approx(total.amount)
+                by_step = plan_of(design, project.today).costs_by_step(total.parts)
+                assert sum(cost.amount for costs in by_step for cost in costs) == pytest.approx(total.amount)
 
 
 @pytest.mark.slow
@@ -85,4 +85,4 @@ def test_an_unedited_copy_follows_every_correction(data):
             return
         for design in project.designs:
             if design.changes_today:
-                assert changes_from(project.today, design, total_of(design).parts) == []
+                assert plan_of(design, project.today).steps == ()

@@ -33,7 +33,7 @@ _OWN = {
         "report/sections/changes.py",
         "report/sections/planned_failover.py",
         "report/left_out.py",
-        "comparison/diff/from_today.py",
+        "comparison/plan/*.py",
         "assessment/failure_names.py",
         "assessment/recovery_texts.py",
         "assessment/risk_texts.py",

@@ -38,7 +38,9 @@ def run(arguments: Namespace, console: Console) -> int:
         design = documented_design(project)
         console.closing_note = other_variants_note(project, design)
     dialect = None if arguments.dialect is None else Dialect(arguments.dialect)
-    content = runbook(design, ending, console.translator, dialect=dialect, on=project.document.date)
+    content = runbook(
+        design, ending, console.translator, dialect=dialect, on=project.document.date, today=project.today
+    )
     write_deliverable(content, arguments.output, console)
     console.note(msg("Runbook written to {file}.", file=arguments.output))
     return 0

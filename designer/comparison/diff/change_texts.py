@@ -4,7 +4,7 @@ from enum import Enum
 
 from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, as_message, msg, msg_in, msg_n, with_aside, with_label
-from designer.base.units import with_unit
+from designer.base.units import memory_text, with_unit
 from designer.comparison.diff.difference import CLUSTER, Altered, Difference
 from designer.editing.support.lookups import caption, end_caption
 from designer.model.design import Design
@@ -54,8 +54,7 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
         case Enum():
             return name_of_choice(value)
         case int() | float():
-            number = Decimal(value, 2 if value % 1 else 0) if field in Price.model_fields else with_unit(field, value)
-            return str(value) if field in _LABELLING_NUMBERS else as_message(number)
+            return _number_text(field, value)
         case str():
             return value if field in {"name", "tier"} else element_text(design, value)
         case tuple() if all(isinstance(item, str | Enum | int) for item in value):
@@ -63,6 +62,14 @@ def value_text(design: Design, field: str, value: object) -> Message | str:
         case tuple():
             return msg_n("{n} entry", "{n} entries", len(value))
     return msg_in("value", "set")
+
+
+def _number_text(field: str, value: float) -> Message | str:
+    if field in _LABELLING_NUMBERS:
+        return str(value)
+    if field == "memory_mib":
+        return memory_text(int(value))
+    return as_message(Decimal(value, 2 if value % 1 else 0) if field in Price.model_fields else with_unit(field, value))
 
 
 def _names(elements: tuple[str, ...], design: Design) -> tuple[Message | str, ...]:

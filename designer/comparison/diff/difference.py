@@ -13,6 +13,8 @@ from designer.planning.replaced_parts import with_parts
 
 CLUSTER = ""
 """Pseudo-id of the cluster settings."""
+DESIGN_FIELDS = ("san", "network_layout")
+"""The fields of the design itself that say how the cluster is built. They are listed with the cluster settings."""
 _NOT_SHOWN = {
     ("set_values",),
     ("replica", "set_values"),
@@ -72,6 +74,9 @@ def difference(before: Design, after: Design) -> Difference:
         change for element in diff.altered for change in _altered(element, before.by_id[element], after.by_id[element])
     ]
     altered += _altered(CLUSTER, before.cluster, after.cluster)
+    for name in DESIGN_FIELDS:
+        if getattr(before, name) != getattr(after, name):
+            altered.append(Altered(CLUSTER, (name,), getattr(before, name), getattr(after, name)))
     return Difference(diff.added, diff.removed, tuple(altered))
 
 

@@ -16,7 +16,7 @@ from designer.base.texts import Message, as_message, capitalised, msg, msg_in, m
 from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
-from designer.comparison.diff.from_today import changes_from
+from designer.comparison.plan.steps import work_subjects
 from designer.comparison.ranking.measures import downtime_s, has_third_site, time_text
 from designer.comparison.summary.quotes import unknown_answer
 from designer.costs.bill import cost_reason, money_text
@@ -89,7 +89,7 @@ def _work_note(design: Design, variants: Sequence[Assessment]) -> Message | None
     today = next((variant.design for variant in variants if variant.design.is_today), None)
     if today is None or not design.changes_today:
         return None
-    subjects = tuple(dict.fromkeys(change.subject for change in changes_from(today, design) if change.subject))
+    subjects = work_subjects(today, design)
     return msg("for {changes}", changes=subjects) if subjects else None
 
 

@@ -40,7 +40,7 @@ def planned_files(
         words = translations.translator(order.runbook_language or order.language)
         if order.dialect in {None, dialect_of(design)}:
             return runbook_file(documents.runbook(project.document.date), kind, words)
-        return runbook(design, kind, words, dialect=order.dialect, on=project.document.date)
+        return runbook(design, kind, words, dialect=order.dialect, on=project.document.date, today=project.today)
 
     def editable(kind: str, _progress: Progress) -> bytes:
         return diagram(design, kind, View.OVERVIEW, translator, with_design=order.with_design)

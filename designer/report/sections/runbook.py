@@ -83,7 +83,7 @@ def runbook_section(evidence: Evidence, *, briefly: bool = False, printed: Colle
         )
         return Section(msg("Runbook"), (Paragraph(text, name="separate-file"),))
     try:
-        runbook = evidence.chosen.runbook(evidence.project.document.date)
+        runbook = evidence.chosen.runbook(evidence.project.document.date, evidence.project.today)
     except SimulationRefused as refused:
         return Section(
             msg("Runbook"),

@@ -38,8 +38,10 @@ _TOLD_OR_FOLLOWING = {
     "preferred_owners", "possible_owners", "kept_local", "is_held", "replicated", "costs", "price",
     "cpu_family", "cpu_vendor", "made_for", "owned", "fabrics_owned", "planned_gib", "automatic_ports",
     "orders_by_need", "shares_routes", "host_isl_mbit", "had_local_paths", "has_chosen_fibre_channel", "typed_label",
+    "san",
 }  # fmt: skip
 """Fields that another line tells, or that the program adjusts after a decision."""
+_OF_ANY_STORAGE = frozenset({"heartbeat", "network_layout"})
 
 
 def design_changes(before: Design, after: Design, swapped: Design | None = None) -> tuple[Message, ...]:
@@ -102,9 +104,7 @@ def _other_settings(before: Design, after: Design, *, has_new_storage: bool) -> 
         for change in difference(before, after).altered
         if told.isdisjoint(change.path)
         and change.element not in repository_ids
-        and not (has_new_storage and change.element not in after.node_ids and change.path[0] != "heartbeat")
+        and not (has_new_storage and change.element not in after.node_ids and change.path[0] not in _OF_ANY_STORAGE)
     ]
-    if before.network_layout != after.network_layout:
-        names.append(field_label("network_layout"))
     boxes = {box.name for box in before.client_boxes} ^ {box.name for box in after.client_boxes}
     return _details([*names, *sorted(boxes)])

@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.infrastructure.storage.lookup import kind_of
 from designer.infrastructure.storage.selection import protected_volumes
 from designer.infrastructure.two_clusters.clusters import each_cluster
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.scenario import Action, ActionKind
@@ -97,11 +98,30 @@ def health_step(design: Design) -> RunbookStep:
     return with_witness_check(design, step)
 
 
-def wait_for_copies(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
-    """Yield the waits until a stretched cluster's pools are repaired and its replication has caught up."""
+def drain_steps(design: Design, dialect: Dialect, node: Node) -> Iterator[RunbookStep]:
+    """Yield the steps before a named node of a single cluster is shut down."""
+    name = quoted(node.name)
+    yield health_step(design)
+    if node in only_nodes(design):
+        for kind in storage_steps(design):
+            yield from kind.before_drain(design, [node], name)
+    yield replace(_drain(design, dialect, [node], name), title=msg("Drain {node}", node=node.name))
+    yield from enter_maintenance_mode(design, [node], name)
+
+
+def resume_steps(design: Design, dialect: Dialect, node: Node) -> Iterator[RunbookStep]:
+    """Yield the steps after :func:`drain_steps` and the work, until the next node may be drained."""
+    name = quoted(node.name)
+    yield from leave_maintenance_mode(design, [node], name)
+    yield replace(_resume(dialect, [node], name), title=msg("Resume {node}", node=node.name))
+    yield from wait_for_copies(design, dialect)
+
+
+def wait_for_copies(design: Design, dialect: Dialect, volumes: Sequence[LunPair] = ()) -> Iterator[RunbookStep]:
+    """Yield the waits until the pools are repaired, and the replication of these volumes, or of all, has caught up."""
     for kind in storage_steps(design):
         yield from kind.repair(design)
-    luns = [lun for lun in protected_volumes(design) if lun.r2 is not None]
+    luns = [lun for lun in volumes or protected_volumes(design) if lun.r2 is not None]
     if not luns:
         return
     lun_ids = [lun.id for lun in luns]
@@ -124,7 +144,7 @@ def _on_each(nodes: Iterable[Node], kind: ActionKind) -> NodeActions:
     return tuple((node.id, (Action(kind=kind, target=node.id),)) for node in nodes)
 
 
-def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node]) -> RunbookStep:
+def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node], name: str = _NAME) -> RunbookStep:
     drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
     checks = [_GROUPS]
     seen = msg("The node is Paused and runs no VM.")
@@ -133,7 +153,7 @@ def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node]) -> RunbookSt
         seen = sentences(seen, msg("It owns no Cluster Shared Volume of a running VM; move any that is left."))
     return RunbookStep(
         msg("Drain the node"),
-        (RunbookCommand(f"Suspend-ClusterNode -Name {_NAME}{drain}"),),
+        (RunbookCommand(f"Suspend-ClusterNode -Name {name}{drain}"),),
         tuple(checks),
         seen,
         points=() if drain else (msg("First live migrate its VMs in Failover Cluster Manager."),),
@@ -158,7 +178,6 @@ def _drain_notes(design: Design) -> Iterator[Message]:
 
 
 def _work_and_resume(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
-    back = " -Failback Immediate" if dialect.knows_hyper_v_cmdlets else ""
     yield from enter_maintenance_mode(design, design.nodes, _NAME)
     starting = () if design.cluster.auto_start else (msg("After a restart, start the node's Cluster service."),)
     yield RunbookStep(
@@ -169,13 +188,18 @@ def _work_and_resume(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         node_actions=_on_each(design.nodes, ActionKind.SHUTDOWN),
     )
     yield from leave_maintenance_mode(design, design.nodes, _NAME)
-    yield RunbookStep(
+    yield _resume(dialect, design.nodes, _NAME)
+
+
+def _resume(dialect: Dialect, nodes: Iterable[Node], name: str) -> RunbookStep:
+    back = " -Failback Immediate" if dialect.knows_hyper_v_cmdlets else ""
+    return RunbookStep(
         msg("Resume the node"),
-        (RunbookCommand(f"Resume-ClusterNode -Name {_NAME}{back}"),),
+        (RunbookCommand(f"Resume-ClusterNode -Name {name}{back}"),),
         (cmdlets.show_nodes(),),
         msg("Every node is Up."),
         points=() if back else (msg("Then live migrate its VMs back in Failover Cluster Manager."),),
-        node_actions=_on_each(design.nodes, ActionKind.RESUME),
+        node_actions=_on_each(nodes, ActionKind.RESUME),
     )
 
 

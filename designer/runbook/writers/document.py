@@ -16,10 +16,16 @@ _BOM = "\ufeff"
 
 
 def runbook(
-    design: Design, kind: str, translator: Translator, *, dialect: Dialect | None = None, on: str = ""
+    design: Design,
+    kind: str,
+    translator: Translator,
+    *,
+    dialect: Dialect | None = None,
+    on: str = "",
+    today: Design | None = None,
 ) -> bytes:
     """Return the reproducible runbook file of this kind. Raises :class:`ReportFailed`."""
-    return runbook_file(assemble(design, dialect, on=on), kind, translator)
+    return runbook_file(assemble(design, dialect, on=on, today=today), kind, translator)
 
 
 def runbook_file(assembled: Runbook, kind: str, translator: Translator) -> bytes:

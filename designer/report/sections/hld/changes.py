@@ -7,26 +7,31 @@ from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.condition_rows import open_findings
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import position_of, table_without_move
-from designer.base.texts import Message, as_message, msg, msg_n, sentences
-from designer.comparison.diff.from_today import PlannedChange, changes_from, replaced_circuits
+from designer.base.texts import Message, msg, msg_n, one_per_line, sentences
+from designer.comparison.plan.dependencies import replaced_circuits
+from designer.comparison.plan.steps import Plan, PlanStep, plan_of
+from designer.comparison.plan.work import Work
 from designer.costs.bill import money_text, rough_total_text
+from designer.costs.pricing import PartCost
 from designer.editing.requirements.vms import with_workload_of
 from designer.infrastructure.two_clusters.clusters import has_only_single_hosts
 from designer.model.design import Design, oldest_era
 from designer.model.era import rolling_upgrades
+from designer.model.unknowns import has_unknown_failover, has_unknown_size
 from designer.report.chapter import Chapter
-from designer.report.column_table import TableBuilder
-from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, Tone
+from designer.report.content import Align, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Tone
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.requirements import STATUS_TONES
 from designer.report.sections.story.price import chosen_cost
 
 _COST_WIDTH = 92.0
 _TODAY, _PLANNED = msg("Today"), msg("Planned")
+_MOST_DETAILS = 6
 _OPENING = msg(
-    "The existing cluster is changed in the following steps. Each change needs an agreed maintenance window, and a "
-    "server's VMs are moved or stopped before work on it."
+    "The existing cluster is changed in the following steps, the most urgent first. Each step needs an agreed "
+    "maintenance window, and its check must pass before the next begins."
 )
+_NO_OUTAGE = msg("In this order, the cluster keeps its quorum and has room for its VMs until the failover test.")
 _OLD_RENT = msg(
     "A circuit that replaces another is counted at its full price; the rent that you save on the old one is not "
     "deducted."
@@ -38,15 +43,24 @@ _COUNTED = ((msg("Design errors"), Severity.ERROR, Tone.BAD), (msg("Warnings"), 
 def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
     """Return the chapter Implementation of a variant that changes Today."""
     chosen = evidence.chosen.assessment
-    changes = changes_from(today.design, chosen.design, chosen.total.parts)
-    if not changes:
+    plan = plan_of(chosen.design, today.design)
+    if not plan.steps:
         unchanged = Paragraph(msg("The cluster stays as it is."), name="conclusion")
         return Section(Chapter.IMPLEMENTATION.heading, (unchanged,))
     rent = _OLD_RENT if replaced_circuits(chosen.design) and chosen_cost(evidence) is not None else None
-    notes = _rounds_text(today.design, chosen.design), _shutdown_text(today.design, chosen.design), rent
+    notes = _outages_text(today.design, plan), _rounds_text(today.design, chosen.design), rent
     opening = Paragraph(sentences(_OPENING, *notes), name="conclusion")
-    tables = (_changes_table(evidence, changes), _results_table(today.assessment, chosen))
+    tables = (_steps_table(evidence, plan), _results_table(today.assessment, chosen))
     return Section(Chapter.IMPLEMENTATION.heading, (opening, *tables))
+
+
+def _outages_text(today: Design, plan: Plan) -> Message | None:
+    """Name the steps that need an outage. Nothing is promised for a cluster with unknown sizes or storage."""
+    numbers = tuple(str(number) for number, step in enumerate(plan.steps, start=1) if step.outage)
+    if numbers:
+        return msg_n("Step {steps} needs an outage.", "Steps {steps} need an outage.", len(numbers), steps=numbers)
+    is_unknown = has_unknown_failover(today) or any(map(has_unknown_size, today.nodes))
+    return None if is_unknown or plan.steps[-1].work is not Work.PROOF else _NO_OUTAGE
 
 
 def _rounds_text(today: Design, design: Design) -> Message | None:
@@ -59,29 +73,41 @@ def _rounds_text(today: Design, design: Design) -> Message | None:
     )
 
 
-def _shutdown_text(today: Design, design: Design) -> Message | None:
-    before = {node.id: node.processor_compatibility for node in today.nodes}
-    if any(before.get(node.id) not in {None, node.processor_compatibility} for node in design.nodes):
-        return msg("Each VM must be shut down once to change its processor compatibility.")
-    return None
+def _steps_table(evidence: Evidence, plan: Plan) -> Table:
+    stated = chosen_cost(evidence)
+    columns = [
+        Column(msg("Step"), Align.RIGHT),
+        Column(msg("Change"), share=5),
+        Column(msg("Check"), share=2.5),
+        Column(msg("Way back"), share=2.5),
+    ]
+    if stated is not None:
+        columns.append(Column(msg_n("Cost, {n} year", "Cost, {n} years", stated.years), Align.RIGHT, least=_COST_WIDTH))
+
+    rows: list[Row] = []
+    group = None
+    costs_by_step = plan.costs_by_step(evidence.chosen.assessment.total.parts)
+    for number, (step, costs) in enumerate(zip(plan.steps, costs_by_step, strict=True), start=1):
+        if step.group is not group:
+            group = step.group
+            rows.append(GroupRow(group.label))
+        cost = () if stated is None else (_cost_text(costs, stated.currency),)
+        rows.append((str(number), _change_cell(step), step.check, step.way_back, *cost))
+    return Table(msg("Changes to the cluster"), tuple(columns), tuple(rows), name="changes")
 
 
-def _changes_table(evidence: Evidence, changes: Sequence[PlannedChange]) -> Table:
-    table = TableBuilder(changes)
-    if len(changes) > 1:
-        table.add(msg("Step"), lambda change: str(changes.index(change) + 1), Align.RIGHT)
-    table.add(msg("Change"), lambda change: Cell(change.title, strong=True), share=4)
-    table.add(_TODAY, lambda change: as_message(change.before) if change.before else "–", share=3)
-    table.add(_PLANNED, lambda change: as_message(change.after) if change.after else "–", share=3)
-    if (stated := chosen_cost(evidence)) is not None:
-        title = msg_n("Cost, {n} year", "Cost, {n} years", stated.years)
-        table.add(title, lambda change: _cost_text(change, stated.currency), Align.RIGHT, least=_COST_WIDTH)
-    return table.build(msg("Changes to the cluster"), name="changes")
+def _change_cell(step: PlanStep) -> Cell:
+    details = list(step.details)
+    if len(details) > _MOST_DETAILS:
+        details[_MOST_DETAILS - 1 :] = [msg("The runbook lists the rest.")]
+    lines = [*details, *filter(None, [step.outage_text])]
+    tone = Tone.CAUTION if step.outage else Tone.PLAIN
+    return Cell(step.title, tone, strong=True, note=one_per_line(*lines) if lines else "")
 
 
-def _cost_text(change: PlannedChange, currency: str) -> Message | str:
-    amount = sum(cost.amount for cost in change.costs)
-    estimated = sum(cost.estimated_amount for cost in change.costs)
+def _cost_text(costs: Sequence[PartCost], currency: str) -> Message | str:
+    amount = sum(cost.amount for cost in costs)
+    estimated = sum(cost.estimated_amount for cost in costs)
     if estimated:
         return rough_total_text(amount - estimated, estimated, currency)
     return money_text(amount, currency) if amount else "–"

@@ -11,7 +11,7 @@ from designer.assessment.requirement_table.table import RequirementTable, judged
 from designer.assessment.review.causes import MISSING_VALUE, review_causes
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, as_message, capitalised, msg, msg_n, sentences, with_full_stop, with_label
-from designer.comparison.diff.from_today import changes_from
+from designer.comparison.plan.steps import work_subjects
 from designer.comparison.requirements import cheaper_without_support, is_alone_in_meeting_targets, is_least_costly
 from designer.editing.requirements.out_of_date import quoted_labels
 from designer.model.unknowns import DECIDE_FAILOVER
@@ -109,8 +109,7 @@ class ClientAdvice:
         today, design = self.evidence.today, self.chosen.design
         if design.is_today:
             return site_losses_text(self.chosen)
-        if today is not None and design.changes_today and (changes := changes_from(today.design, design)):
-            subjects = tuple(dict.fromkeys(change.subject for change in changes if change.subject))
+        if today is not None and design.changes_today and (subjects := work_subjects(today.design, design)):
             work = msg("The work comprises {changes}.", changes=subjects)
             return sentences(_todays_site_loss(today.assessment), work, _gains(today.assessment, self.requirements))
         missed = self._missed_titles

@@ -7,7 +7,7 @@ import pytest
 from designer.assessment.assess import assess
 from designer.assessment.settings import changed_settings
 from designer.comparison.compare import compare
-from designer.comparison.diff.from_today import changes_from
+from designer.comparison.plan.steps import plan_of, work_subjects
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.costs.parts import parts_of
 from designer.costs.total import total_of
@@ -32,8 +32,8 @@ GIB = 1024
 
 
 def changes(project):
-    copy = project.design(COPY_ID)
-    return changes_from(project.today, copy, total_of(copy, project.prices).parts)
+    """Return the plan's steps before the failover test."""
+    return list(plan_of(project.design(COPY_ID), project.today).steps[:-1])
 
 
 def test_marking_takes_back_what_the_program_advised():
@@ -110,13 +110,13 @@ def test_each_setting_that_a_variant_needs_and_today_lacks_is_a_step():
     project = edited(project, SetClusterSetting(COPY_ID, "quorum.preferred_site", "site-p"))
     copy = project.design(COPY_ID)
 
-    steps = {str(step.title): [*map(str, step.before + step.after)] for step in changes(project)}
+    details = [str(line) for step in changes(project) for line in step.details]
 
     needed = (*changed_settings(copy), *operating_settings(copy))
     assert [setting.name for setting in needed] == ["PreferredSite", "NodeWeight"]
-    assert steps["Set “Preferred site”"] == ["Primary site"]
-    assert steps["Change the votes of S3"] == ["1", "0"]
-    assert "Set “Concurrent live migrations”" not in steps  # the new version brings it
+    assert "Cluster: Preferred site – → Primary site" in details
+    assert "Remove the vote of S3" in details
+    assert "Concurrent live migrations" not in " ".join(details)  # the new version brings it
 
 
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS, HYPER_V_REPLICA], ids=lambda p: p.id)
@@ -168,8 +168,8 @@ def test_a_new_server_is_bought_with_the_licences_for_its_cores():
     counts = {part.kind.partition("/")[0]: part.count for part in parts_of(project.design(COPY_ID))}
     assert counts == {"server": 1, "licence": max(16, added.sockets * max(8, added.cores_per_socket)) // 2}
     assert [node.memory_mib // GIB for node in project.design(COPY_ID).nodes if node.owned] == [512, 512, 192, 192]
-    licences, server = (str(step.after[0]) for step in changes(project) if step.costs)
-    assert licences == f"Quantity: {counts['licence']}"
+    licences, server = (str(step.details[0]) for step in changes(project)[:2])
+    assert licences.startswith(f"{counts['licence']} × ")
     assert "CPU model as quoted" in server
 
 
@@ -183,7 +183,7 @@ def test_a_faster_link_is_ordered_and_one_that_stays_is_not():
     assert project.today.network_links == with_copy().today.network_links
     (step,) = (step for step in changes(project) if link.name in str(step.title))
     assert str(step.title).startswith("Replace")
-    assert str(step.subject).startswith("the replacement of")
+    assert str(work_subjects(*project.designs)[0]).startswith("the replacement of")
 
 
 def test_added_memory_takes_a_typed_price():
@@ -270,6 +270,6 @@ def test_a_server_that_replaces_an_old_one_is_bought_and_the_old_one_retired(add
 
     (new,) = (node for node in design.nodes if not node.owned)
 
-    of_servers = [change for change in changes_from(project.today, design) if re.search("S[23]", str(change.title))]
+    titles = [str(step.title) for step in changes(project) if re.search("S[23]", str(step.title))]
     assert new.site == "site-s"
-    assert [(bool(change.before), bool(change.after)) for change in of_servers] == [(False, True), (True, False)]
+    assert titles == ["Install and cable S3, and add it to the cluster", "Drain and retire S2"]

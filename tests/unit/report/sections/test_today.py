@@ -21,31 +21,25 @@ from designer.assessment.review.causes import review_causes
 from designer.assets.translations import translator
 from designer.base.texts import msg
 from designer.comparison.assumptions import assumptions_of
-from designer.comparison.diff.from_today import changes_from
+from designer.comparison.plan.steps import plan_of
 from designer.comparison.recommend import nothing_ranked_text
 from designer.costs.materials import local_cables
-from designer.editing.commands.elements import AddElement, RemoveElements
-from designer.editing.commands.network import SetSan
+from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign
-from designer.editing.requirements.commands import SetFact
 from designer.editing.requirements.equipment_texts import equipment_text, owned_items
 from designer.editing.requirements.table import WRITE_RATE
-from designer.editing.support.new_elements import ElementKind
-from designer.editing.support.removal import without
 from designer.infrastructure.topology.carriers import carried_links
 from designer.model.era import Era
-from designer.model.link import LinkProtocol, SanProtocol
+from designer.model.link import LinkProtocol
 from designer.model.prices import NO_PRICES
 from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, EstateSummary
 from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
-from designer.model.witness import WitnessKind
 from designer.planning.generate import generate
-from designer.planning.network.array_ports import array_ports
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Section, Table, texts_in, walk
 from designer.report.document import report
@@ -149,10 +143,12 @@ def test_a_review_has_no_options_implementation_bill_or_decision():
 def test_implementation_of_a_change_is_its_list_with_the_cost():
     implementation = chapters(COPY_ID)["Implementation"]
 
-    memory, period = rows_of(implementation, "changes")
+    period, memory, test = rows_of(implementation, "changes")
 
-    assert memory[2:] == ["192\u00a0GiB", "512\u00a0GiB", "about 13,000\u00a0EUR"]  # 2 × 320 GiB × 20 EUR
-    assert period[2:] == ["4\u00a0min", "10\u00a0s", "–"]
+    assert [period[-1], memory[-1], test[-1]] == ["–", "about 13,000\u00a0EUR", "–"]  # 2 × 320 GiB × 20 EUR
+    assert all(row[2] and row[3] for row in (period, memory, test))  # the check and the way back
+    assert "192\u00a0GiB → 512\u00a0GiB" in text_of(implementation)
+    assert "4\u00a0min → 10\u00a0s" in text_of(implementation)
     assert [block.name.rpartition("/")[2] for block in implementation.blocks] == ["conclusion", "changes", "results"]
 
 
@@ -209,7 +205,7 @@ def test_a_copy_of_today_with_mixed_cpus_changes_nothing_until_it_is_edited():
     mixed = edited(project(), *(SetProperty(TODAY_ID, key, "cpu_family", name) for key, name in families.items()))
     copied = edited(mixed.evolve(designs=(mixed.today,)), DuplicateDesign(TODAY_ID))
 
-    assert changes_from(*copied.designs) == []
+    assert plan_of(copied.designs[1], copied.today).steps == ()
 
 
 def test_a_witness_at_a_cluster_site_is_not_called_the_third_site():
@@ -329,7 +325,7 @@ def test_a_step_names_its_servers_in_order():
     today = changed(project().today, "nodes", "p2", name="T2")
     upgraded = changed_all(today, "nodes", os=Era.W2025)
 
-    assert any("P1, S1, S2, and T2" in str(step.title) for step in changes_from(today, upgraded))
+    assert any("P1, S1, S2, and T2" in str(step.title) for step in plan_of(upgraded, today).steps)
 
 
 def test_a_site_whose_vms_do_not_fit_elsewhere_cannot_be_emptied():
@@ -395,92 +391,6 @@ def test_an_inventory_that_names_no_cluster_gets_no_table_of_clusters():
     estate = EstateSummary(clusters=(ClusterSummary(hosts=5, running=16),))
 
     assert "No cluster given" not in text_of(current_state_section(estate))
-
-
-@cache
-def with_second_switch():
-    """Today has one switch at the secondary site. The copy has two, and also another server, witness and memory."""
-    second = [switch.id for switch in with_copy().today.switches if switch.site == "site-s"][1]
-    copy = edited(
-        project(),
-        AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True),
-        RemoveElements(COPY_ID, ("p2",)),
-        SetProperty(COPY_ID, "witness", "site", "site-s"),
-        SetSan(TODAY_ID, SanProtocol.ISCSI),
-        SetSan(COPY_ID, SanProtocol.ISCSI),
-    )
-    return without(copy.today, (second,)), copy.design(COPY_ID)
-
-
-def test_the_changes_are_steps_in_the_order_of_the_work():
-    steps = [str(change.title) for change in changes_from(*with_second_switch())]
-    expected = [
-        "Install and cable Switch S-B",
-        "Change the cabling of Array S",
-        "Change the witness",
-        "Install and cable S3, and add it to the cluster",
-        "Change the memory of S1 and S2",
-        "Set “Resiliency period”",
-        "Retire P2",
-    ]
-
-    assert [step for step in steps if step in expected] == expected
-
-
-def upgraded(old, new, *edits):
-    """Return Today on the old version, and a copy on the new one that has another server."""
-    copied = edited(with_today(), SetFact(TODAY_ID, "era", old), DuplicateDesign(TODAY_ID))
-    copied = copied.evolve(designs=(copied.today, copied.designs[1].evolve(id=COPY_ID)))
-    server = AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True)
-    return edited(copied, server, SetFact(COPY_ID, "era", new), *edits).designs
-
-
-@pytest.mark.parametrize(
-    ("old", "new", "expected"),
-    [
-        (Era.W2016, Era.W2025, ["rolling 2019", "rolling 2022", "rolling 2025"]),
-        (Era.W2012R2, Era.W2022, ["rolling 2016", "rolling 2019", "configuration 9.0", "rolling 2022"]),
-        (Era.W2012, Era.W2016, ["new cluster 2016"]),
-        (Era.W2022, Era.W2019, ["new cluster 2019"]),
-    ],
-)
-def test_windows_is_upgraded_one_version_at_a_time_before_a_new_server_joins(old, new, expected):
-    steps = changes_from(*upgraded(old, new, RemoveElements(COPY_ID, ("p2",))))
-    joining = next(at for at, step in enumerate(steps) if "add it to the cluster" in str(step.title))
-
-    of_windows = [step for step in steps[:joining] if "cabling" not in str(step.title)]
-
-    kinds = [re.search("rolling|new cluster|configuration", str(step.title))[0] for step in of_windows]
-    assert [
-        f"{kind} {str(step.after[0]).split()[-1]}" for kind, step in zip(kinds, of_windows, strict=True)
-    ] == expected
-    assert "P2" in str(of_windows[0].title)  # it is a member until it is retired
-
-
-@pytest.mark.parametrize(("old", "is_first"), [(Era.W2016, True), (Era.W2012R2, False)])
-def test_the_witness_moves_before_the_upgrades_if_todays_windows_can_use_it(old, is_first):
-    today, copy = upgraded(old, Era.W2025)
-    cloud = copy.witness.evolve(kind=WitnessKind.CLOUD, site=None)  # from Windows Server 2016 on
-
-    steps = [str(step.title) for step in changes_from(today, copy.evolve(witness=cloud))]
-
-    upgrade = next(at for at, step in enumerate(steps) if "rolling upgrade" in step)
-    assert (steps.index("Change the witness") < upgrade) is is_first
-    assert "Set “SameSubnetThreshold” to the default of the new Windows version" in steps
-
-
-def test_every_port_of_an_array_that_gets_another_switch_is_listed():
-    today, design = with_second_switch()
-    old, new = (
-        {port.name: port.switch for port in array_ports(variant) if port.array == "array-s"}
-        for variant in (today, design)
-    )
-    moved = {name for name, switch in new.items() if old.get(name) != switch}
-
-    (change,) = (change for change in changes_from(today, design) if "cabling of Array S" in str(change.title))
-
-    assert moved
-    assert set(re.findall(r"C\d\.\w+", str(change.after[0]))) == moved
 
 
 def test_the_summary_of_a_change_says_what_the_work_is_and_what_it_is_for():

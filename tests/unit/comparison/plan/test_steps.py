@@ -1,0 +1,244 @@
+"""The order of a plan's steps, the outages that they name, and their costs."""
+
+import re
+from functools import cache
+
+import pytest
+
+from designer.comparison.plan.steps import StepGroup, plan_of
+from designer.comparison.plan.work import Work
+from designer.costs.parts import parts_of
+from designer.editing.commands.elements import AddElement, RemoveElements
+from designer.editing.commands.network import SetSan
+from designer.editing.commands.properties import SetClusterSetting, SetProperty
+from designer.editing.commands.variants import DuplicateDesign
+from designer.editing.requirements.commands import SetFact
+from designer.editing.support.new_elements import ElementKind
+from designer.editing.support.removal import without
+from designer.model.array import PairState, ReplicationMode
+from designer.model.era import Era
+from designer.model.link import SanProtocol
+from designer.model.node import NodeCondition
+from designer.model.storage.catalogue import STORAGE_REPLICA
+from designer.model.witness import WitnessKind
+from designer.planning.network.array_ports import array_ports
+from tests.support.designs import changed, changed_all
+from tests.support.today import COPY_ID, TODAY_ID, edited, with_copy, with_today
+
+GIB = 1024
+
+
+def steps_of(today, design):
+    return plan_of(design, today).steps
+
+
+def kinds_of(today, design):
+    return [step.work for step in steps_of(today, design)]
+
+
+def with_memory(design, gib, *node_ids):
+    for node_id in node_ids:
+        design = changed(design, "nodes", node_id, memory_mib=gib * GIB)
+    return design
+
+
+def test_a_change_from_asynchronous_to_synchronous_replication_is_a_step():
+    today, copy = with_copy(STORAGE_REPLICA).designs
+    today = changed(today, "luns", today.luns[0].id, mode=ReplicationMode.ASYNC)
+
+    switch, _test = steps_of(today, copy)
+
+    assert (switch.work, switch.ids, switch.group) == (Work.SYNCHRONOUS, (today.luns[0].id,), StepGroup.NOW)
+
+
+def test_repairs_come_first_then_what_is_free_then_what_is_bought_then_the_test():
+    memory = SetProperty(COPY_ID, "s1", "memory_mib", 512 * GIB)
+    cloud = SetProperty(COPY_ID, "witness", "kind", WitnessKind.CLOUD)
+    today, copy = edited(with_copy(), memory, SetClusterSetting(COPY_ID, "resiliency.period_s", 10), cloud).designs
+    today = changed(today, "luns", today.luns[0].id, state=PairState.SUSPENDED)
+    today = changed(today, "nodes", "s2", condition=NodeCondition.DOWN)
+
+    assert [(step.work, step.group) for step in steps_of(today, copy)] == [
+        (Work.REPAIR_SERVER, StepGroup.NOW),
+        (Work.RESUME_REPLICATION, StepGroup.NOW),
+        (Work.WITNESS, StepGroup.NOW),
+        (Work.TIMEOUTS, StepGroup.NOW),
+        (Work.SERVER, StepGroup.AFTER_DELIVERY),
+        (Work.PROOF, StepGroup.PROOF),
+    ]
+
+
+def test_a_failed_witness_that_is_replaced_is_not_repaired_first():
+    today, copy = edited(with_copy(), SetProperty(COPY_ID, "witness", "kind", WitnessKind.CLOUD)).designs
+
+    assert kinds_of(today.evolve(witness=today.witness.evolve(is_failed=True)), copy) == [Work.WITNESS, Work.PROOF]
+
+
+def test_servers_are_opened_one_at_a_time_in_one_step():
+    today, copy = with_copy().designs
+
+    memory, _test = steps_of(today, with_memory(copy, 512, "s1", "s2"))
+
+    assert [(stage.drained, [edit.element for edit in stage.edits]) for stage in memory.stages] == [
+        ("s1", ["s1"]),
+        ("s2", ["s2"]),
+    ]
+    assert not memory.outage
+
+
+def test_a_server_is_emptied_before_it_is_moved_to_the_other_site():
+    today, copy = with_copy(STORAGE_REPLICA, 3, 2).designs
+    vms = tuple(vm.evolve(node="p1") if vm.node == "p3" else vm for vm in copy.vms)
+    paths = tuple(link.evolve(array="array-s") if link.node == "p3" else link for link in copy.san_links)
+    copy = changed(copy.evolve(vms=vms, san_links=paths), "nodes", "p3", site="site-s")
+
+    assert kinds_of(today, copy) == [Work.MOVE_VMS, Work.MOVE_SERVER, Work.PROOF]
+
+
+def test_a_mirror_waits_for_the_capacity_of_its_array_and_then_for_its_first_copy():
+    project = edited(with_copy(), SetProperty(TODAY_ID, "array-s", "usable_gib", 40 * GIB))
+    today, copy = edited(project, SetProperty(COPY_ID, "array-s", "usable_gib", 50 * GIB)).designs
+    today = changed(today, "luns", today.luns[0].id, r2=None)
+
+    capacity, mirror, _test = steps_of(today, copy)
+
+    assert (capacity.work, mirror.work, mirror.group) == (Work.STORAGE, Work.MIRROR, StepGroup.AFTER_DELIVERY)
+    assert "first copy" in str(mirror.check)
+
+
+def test_a_drain_without_room_waits_for_the_memory_that_gives_it_room():
+    """The secondary site has next to no memory, and P2 is nearly full, so P1's VMs have nowhere to go at first."""
+    today, copy = (with_memory(design, 8, "s1", "s2") for design in with_copy().designs)
+    used_gib = sum(vm.memory.startup_mib for vm in today.vms_on("p2")) // GIB
+    today, copy = (with_memory(design, used_gib + 32, "p2") for design in (today, copy))
+    only_p1 = with_memory(copy, 768, "p1")
+
+    (opened, _), (both, _) = steps_of(today, only_p1), steps_of(today, with_memory(only_p1, 768, "s2"))
+
+    assert opened.outage.homeless
+    assert opened.outage.homeless <= {vm.id for vm in today.vms_on("p1")}
+    assert "needs an outage" in str(opened.outage_text)
+    assert ([stage.drained for stage in both.stages], bool(both.outage)) == (["s2", "p1"], False)
+
+
+def test_a_drain_that_costs_quorum_says_so():
+    """With static votes and no witness, the only two voters are both needed."""
+
+    def with_two_voters(design):
+        design = changed(changed(without(design, ("witness",)), "nodes", "p2", votes=0), "nodes", "s2", votes=0)
+        return design.evolve(cluster=design.cluster.evolve(quorum=design.cluster.quorum.evolve(dynamic=False)))
+
+    today, copy = map(with_two_voters, with_copy().designs)
+
+    outages = [steps_of(today, with_memory(copy, 768, key))[0].outage.loses_quorum for key in ("s1", "s2")]
+
+    assert outages == [True, False]
+
+
+def test_vms_on_the_newest_cpu_cannot_be_drained_to_older_ones():
+    def with_mixed_cpus(design):
+        older = changed_all(design, "nodes", cpu_family="Xeon E5-2600 v4", processor_compatibility=False)
+        return changed(older, "nodes", "p1", cpu_family="Xeon Gold 6500")
+
+    today, copy = map(with_mixed_cpus, with_copy().designs)
+
+    opened, _test = steps_of(today, with_memory(copy, 768, "p1"))
+
+    assert opened.outage.homeless == {vm.id for vm in today.vms_on("p1")}
+
+
+def test_the_new_adapters_are_in_before_the_protocol_changes_and_the_old_ones_go_after_it():
+    kinds = kinds_of(*edited(with_copy(), SetSan(COPY_ID, SanProtocol.ISCSI)).designs)
+
+    assert kinds[-4:] == [Work.SERVER, Work.SAN_PROTOCOL, Work.REMOVE_ADAPTERS, Work.PROOF]
+
+
+def test_the_bill_has_whole_gib_of_memory_and_no_link_to_a_cloud_witness():
+    reported = SetProperty(TODAY_ID, "s1", "memory_mib", 192 * GIB - 400)
+    upgrade = SetProperty(COPY_ID, "s1", "memory_mib", 384 * GIB)
+    project = edited(with_copy(), reported, upgrade, SetProperty(COPY_ID, "witness", "kind", WitnessKind.CLOUD))
+    today, copy = project.designs
+    copy = without(copy, tuple(site.id for site in copy.sites[2:]))
+    copy = copy.evolve(
+        witness_paths=today.witness_paths,
+        existing_parts=tuple(part for part in copy.existing_parts if part.kind != "witness-link"),
+    )
+
+    assert copy.witness_paths
+    assert {part.kind for part in parts_of(copy)} == {f"memory/{192 * GIB}", "witness/cloud"}
+
+
+@cache
+def with_second_switch():
+    """Today has one switch at the secondary site. The copy has two, and also another server, witness and memory."""
+    second = [switch.id for switch in with_copy().today.switches if switch.site == "site-s"][1]
+    copy = edited(
+        with_copy(),
+        SetProperty(COPY_ID, "s1", "memory_mib", 512 * GIB),
+        AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True),
+        RemoveElements(COPY_ID, ("p2",)),
+        SetProperty(COPY_ID, "witness", "site", "site-s"),
+        SetSan(TODAY_ID, SanProtocol.ISCSI),
+        SetSan(COPY_ID, SanProtocol.ISCSI),
+    )
+    return without(copy.today, (second,)), copy.design(COPY_ID)
+
+
+def test_a_switch_comes_before_the_servers_that_use_it_and_nothing_is_retired_until_the_end():
+    expected = [Work.WITNESS, Work.NEW_NETWORK_PART, Work.NEW_SERVER, Work.SERVER, Work.RETIRE_SERVER, Work.PROOF]
+
+    assert [kind for kind in kinds_of(*with_second_switch()) if kind in expected] == expected
+
+
+def test_every_port_of_an_array_that_gets_another_switch_is_listed():
+    today, design = with_second_switch()
+    old, new = (
+        {port.name: port.switch for port in array_ports(variant) if port.array == "array-s"}
+        for variant in (today, design)
+    )
+    moved = {name for name, switch in new.items() if old.get(name) != switch}
+
+    lines = [str(line) for step in steps_of(today, design) for line in step.details if "Connect Array S" in str(line)]
+
+    assert moved
+    assert set(re.findall(r"C\d\.\w+", " ".join(lines))) == moved
+
+
+def upgraded(old, new, *edits):
+    """Return Today on the old version, and a copy on the new one that has another server."""
+    copied = edited(with_today(), SetFact(TODAY_ID, "era", old), DuplicateDesign(TODAY_ID))
+    copied = copied.evolve(designs=(copied.today, copied.designs[1].evolve(id=COPY_ID)))
+    server = AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True)
+    return edited(copied, server, SetFact(COPY_ID, "era", new), *edits).designs
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        (Era.W2016, Era.W2025, ["rolling 2019", "rolling 2022", "rolling 2025"]),
+        (Era.W2012R2, Era.W2022, ["rolling 2016", "rolling 2019", "configuration 2019", "rolling 2022"]),
+        (Era.W2012, Era.W2016, ["new cluster 2016"]),
+        (Era.W2022, Era.W2019, ["new cluster 2019"]),
+    ],
+)
+def test_windows_is_upgraded_one_version_at_a_time_before_a_new_server_joins(old, new, expected):
+    steps = steps_of(*upgraded(old, new, RemoveElements(COPY_ID, ("p2",))))
+    joining = [step.work for step in steps].index(Work.NEW_SERVER)
+
+    words = {Work.WINDOWS: "rolling", Work.REINSTALL: "new cluster", Work.VM_VERSION: "configuration"}
+    of_windows = [step for step in steps[:joining] if step.work in words]
+
+    assert [f"{words[step.work]} {step.after.node('p1').os.value}" for step in of_windows] == expected
+    assert "p2" in of_windows[0].ids  # it is a member until it is retired
+    assert [bool(step.outage.restarted) for step in of_windows] == ["rolling" not in text for text in expected]
+
+
+@pytest.mark.parametrize(("old", "is_first"), [(Era.W2016, True), (Era.W2012R2, False)])
+def test_the_witness_moves_before_the_upgrades_if_todays_windows_can_use_it(old, is_first):
+    today, copy = upgraded(old, Era.W2025)
+    cloud = copy.witness.evolve(kind=WitnessKind.CLOUD, site=None)  # from Windows Server 2016 on
+
+    kinds = kinds_of(today, copy.evolve(witness=cloud))
+
+    assert (kinds.index(Work.WITNESS) < kinds.index(Work.WINDOWS)) is is_first
+    assert kinds.index(Work.TIMEOUTS) > kinds.index(Work.WINDOWS)
