@@ -214,7 +214,7 @@ def _mirror(step: PlanStep, dialect: Dialect) -> _Steps:
     by_windows = [lun for lun in pairs if kind_of(design, lun).replicates_by_nodes]
     points = []
     if by_windows:
-        points.append(msg("Format the new data and log volumes with equal sector sizes, and add them to the cluster."))
+        points.append(msg("Prepare the new data and log volumes with equal sector sizes, and add them to the cluster."))
     if len(by_windows) < len(pairs):
         points.append(msg("Set up the replication in the arrays' console, and present the copies to the hosts."))
     if step.work is Work.NEW_VOLUME and any(lun.csv for lun in _elements(design, step, LunPair)):

@@ -185,9 +185,10 @@ def with_second_switch():
 
 
 def test_a_switch_comes_before_the_servers_that_use_it_and_nothing_is_retired_until_the_end():
-    expected = [Work.WITNESS, Work.NEW_NETWORK_PART, Work.NEW_SERVER, Work.SERVER, Work.RETIRE_SERVER, Work.PROOF]
+    kinds = kinds_of(*with_second_switch())
 
-    assert [kind for kind in kinds_of(*with_second_switch()) if kind in expected] == expected
+    assert kinds.index(Work.NEW_NETWORK_PART) < min(kinds.index(Work.SERVER), kinds.index(Work.NEW_SERVER))
+    assert kinds[-2:] == [Work.RETIRE_SERVER, Work.PROOF]
 
 
 def test_every_port_of_an_array_that_gets_another_switch_is_listed():

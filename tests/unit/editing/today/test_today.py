@@ -272,4 +272,5 @@ def test_a_server_that_replaces_an_old_one_is_bought_and_the_old_one_retired(add
 
     titles = [str(step.title) for step in changes(project) if re.search("S[23]", str(step.title))]
     assert new.site == "site-s"
-    assert titles == ["Install and cable S3, and add it to the cluster", "Drain and retire S2"]
+    side_by_side = ["Install and cable S3, and add it to the cluster", "Drain and retire S2"]
+    assert titles == (side_by_side if adds_first else ["Drain and replace S2"])
