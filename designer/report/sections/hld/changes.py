@@ -7,7 +7,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.requirement_table.condition_rows import open_findings
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import position_of, table_without_move
-from designer.base.texts import Message, msg, msg_n, one_per_line, sentences
+from designer.base.texts import Message, msg, msg_n, one_per_line, sentences, with_label
 from designer.comparison.plan.dependencies import replaced_circuits
 from designer.comparison.plan.steps import Plan, PlanStep, plan_of
 from designer.comparison.plan.work import Work
@@ -78,8 +78,7 @@ def _steps_table(evidence: Evidence, plan: Plan) -> Table:
     columns = [
         Column(msg("Step"), Align.RIGHT),
         Column(msg("Change"), share=5),
-        Column(msg("Check"), share=2.5),
-        Column(msg("Way back"), share=2.5),
+        Column(msg("Check and way back"), share=4),
     ]
     if stated is not None:
         columns.append(Column(msg_n("Cost, {n} year", "Cost, {n} years", stated.years), Align.RIGHT, least=_COST_WIDTH))
@@ -92,7 +91,8 @@ def _steps_table(evidence: Evidence, plan: Plan) -> Table:
             group = step.group
             rows.append(GroupRow(group.label))
         cost = () if stated is None else (_cost_text(costs, stated.currency),)
-        rows.append((str(number), _change_cell(step), step.check, step.way_back, *cost))
+        check = Cell(step.check, note=with_label(msg("Way back"), step.way_back))
+        rows.append((str(number), _change_cell(step), check, *cost))
     return Table(msg("Changes to the cluster"), tuple(columns), tuple(rows), name="changes")
 
 
@@ -100,9 +100,10 @@ def _change_cell(step: PlanStep) -> Cell:
     details = list(step.details)
     if len(details) > _MOST_DETAILS:
         details[_MOST_DETAILS - 1 :] = [msg("The runbook lists the rest.")]
-    lines = [*details, *filter(None, [step.outage_text])]
-    tone = Tone.CAUTION if step.outage else Tone.PLAIN
-    return Cell(step.title, tone, strong=True, note=one_per_line(*lines) if lines else "")
+    note = one_per_line(*details) if details else ""
+    if step.outage:
+        return Cell(one_per_line(step.title, step.outage_text), Tone.CAUTION, strong=True, note=note)
+    return Cell(step.title, strong=True, note=note)
 
 
 def _cost_text(costs: Sequence[PartCost], currency: str) -> Message | str:

@@ -146,7 +146,7 @@ def test_implementation_of_a_change_is_its_list_with_the_cost():
     period, memory, test = rows_of(implementation, "changes")
 
     assert [period[-1], memory[-1], test[-1]] == ["–", "about 13,000\u00a0EUR", "–"]  # 2 × 320 GiB × 20 EUR
-    assert all(row[2] and row[3] for row in (period, memory, test))  # the check and the way back
+    assert text_of(implementation).count("Way back: ") == 3
     assert "192\u00a0GiB → 512\u00a0GiB" in text_of(implementation)
     assert "4\u00a0min → 10\u00a0s" in text_of(implementation)
     assert [block.name.rpartition("/")[2] for block in implementation.blocks] == ["conclusion", "changes", "results"]
