@@ -41,6 +41,7 @@ SHAPES = [
     (STORAGE_REPLICA, 2, 1),
     (HYPER_V_REPLICA, 2, 2),
 ]
+ILL = (NodeCondition.PAUSED, NodeCondition.DOWN)
 
 
 def random_edit(random, design):
@@ -73,7 +74,7 @@ def random_edit(random, design):
 
 
 def random_fault(random, today):
-    faults = [SetProperty(TODAY_ID, today.nodes[-1].id, "condition", NodeCondition.PAUSED)]
+    faults = [SetProperty(TODAY_ID, random.choice(today.nodes).id, "condition", condition) for condition in ILL]
     if today.witness:
         faults.append(SetProperty(TODAY_ID, today.witness.id, "is_failed", value=True))
     faults += [SetProperty(TODAY_ID, lun.id, "state", PairState.SUSPENDED) for lun in today.luns if lun.r2][:1]
@@ -125,7 +126,9 @@ def test_the_steps_lead_to_the_copy_and_say_when_they_need_an_outage(seed):
             if stage.drained and not step.outage_text:
                 assert_runs_while_drained(state, stage.drained, off_today)
             state = applied(state, stage.edits)
-            assert step.outage_text or stopped_vms(Simulation(state)) <= off_today, str(step.title)
+            stopped = stopped_vms(Simulation(state))
+            assert step.outage_text or stopped <= off_today, str(step.title)
+            off_today &= stopped
     assert difference(applied(state, plan.facts), without_drawing(copy)).is_empty
 
     groups = [step.group for step in plan.steps]

@@ -83,7 +83,7 @@ def replication_stopped(design: Design) -> Iterator[Observation]:
 
 def volumes_nearly_full(design: Design) -> Iterator[Observation]:
     """ST62: Hyper-V pauses a VM whose disk cannot grow."""
-    luns = [lun for lun in design.luns if _is_nearly_full(lun)]
+    luns = [lun for lun in design.luns if is_nearly_full(lun)]
     if not luns:
         return
     fullest = min(luns, key=lambda lun: (lun.free_gib or 0) / lun.r1.size_gib)
@@ -102,7 +102,7 @@ def volumes_nearly_full(design: Design) -> Iterator[Observation]:
     yield Observation(ids(luns), text, remedy, limit=limits.LEAST_FREE_VOLUME_PERCENT)
 
 
-def _is_nearly_full(lun: LunPair) -> bool:
+def is_nearly_full(lun: LunPair) -> bool:
     return lun.free_gib is not None and 100 * lun.free_gib < limits.LEAST_FREE_VOLUME_PERCENT.value * lun.r1.size_gib
 
 

@@ -22,6 +22,7 @@ _BUYING = frozenset(
     {Work.NEW_SITE, Work.NEW_NETWORK_PART, Work.NETWORK, Work.NEW_LINK, Work.NEW_STORAGE, Work.STORAGE, Work.NEW_SERVER,
      Work.SERVER, Work.REPLACE_SERVER, Work.MOVE_SERVER, Work.WITNESS, Work.REBUILD}
 )  # fmt: skip
+_REPAIRS = frozenset({Work.REPAIR_SERVER, Work.REPAIR_WITNESS, Work.RESUME_REPLICATION})
 _OF_WINDOWS = frozenset({Work.WINDOWS, Work.VM_VERSION, Work.REINSTALL})
 _FILLING_STORAGE = frozenset({Work.MIRROR, Work.NEW_VOLUME, Work.RESIZE, Work.MOVE_VOLUME})
 _MOVING_VMS = frozenset({Work.MOVE_VMS, Work.SPREAD_VMS})
@@ -36,7 +37,9 @@ _AFTER: dict[Work, frozenset[Work]] = {
     Work.REMOVE_ADAPTERS: frozenset({Work.SAN_PROTOCOL}),
     Work.RETIRE_SERVER: _OF_WINDOWS,
     Work.MIRROR: frozenset({Work.NEW_STORAGE, Work.ARCHITECTURE}),
-    Work.RETIRE: frozenset({Work.NEW_LINK, Work.NEW_NETWORK_PART, Work.NEW_STORAGE, Work.NETWORK, *_MOVING_VMS}),
+    Work.RETIRE: frozenset(
+        {Work.NEW_LINK, Work.NEW_NETWORK_PART, Work.NEW_STORAGE, Work.NETWORK, Work.STOP_MIRROR, *_MOVING_VMS}
+    ),
 }
 
 
@@ -83,6 +86,8 @@ def with_dependencies(today: Design, design: Design, tasks: Sequence[Task]) -> l
             kinds |= _OF_WINDOWS
         if orders_for_storage and task.work in {Work.NEW_STORAGE, Work.MIRROR, Work.SAN_PROTOCOL, Work.SETTING}:
             kinds |= {Work.ORDER}
+        if any(stage.drained for stage in task.stages):
+            kinds |= _REPAIRS
         task.waits_for += [other for other in all_tasks if other.work in kinds or _enables(other, task, today, design)]
     return all_tasks
 

@@ -63,6 +63,7 @@ def _carried_out(today: Design, tasks: Sequence[Task], facts: Sequence[Edit], la
         done.append(chosen)
         pending = [task for task in pending if task not in finished]
         state, is_delivered = chosen.after, chosen.is_after_delivery
+        off_today &= at_start(state).idle  # a VM that a repair has brought back must stay up
     return done
 
 
@@ -106,7 +107,8 @@ def _attempt(state: Design, task: Task, off_today: frozenset[str], *, is_deliver
             return None
         if stage.drained is not None:
             outage |= outage_of_drain(before, stage.drained)
-        outage |= outage_in(after, off_today)
+        if task.rank > Work.RESUME_REPLICATION:  # a repair stops nothing, even if other faults are left
+            outage |= outage_in(after, off_today)
     return DoneTask(task, state, after, outage | restarts_of(task, state, after), is_delivered or task.needs_delivery)
 
 

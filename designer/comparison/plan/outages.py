@@ -29,18 +29,23 @@ from designer.resilience.network.migration_path import path_between
 
 
 class Outage(Struct, frozen=True):
-    """What stops. The ``homeless`` VMs have no server to run on, and the work itself needs the ``restarted`` off."""
+    """What stops. The ``homeless`` VMs have no server to run on, and the work itself needs the ``restarted`` off.
+
+    ``has_other_cpus`` means that a server could not take the homeless VMs because of its CPU.
+    """
 
     loses_quorum: bool = False
     homeless: frozenset[str] = frozenset()
     restarted: frozenset[str] = frozenset()
+    has_other_cpus: bool = False
 
     def __bool__(self) -> bool:
         return self.is_avoidable or bool(self.restarted)
 
     def __or__(self, other: Outage) -> Outage:
         loses_quorum = self.loses_quorum or other.loses_quorum
-        return Outage(loses_quorum, self.homeless | other.homeless, self.restarted | other.restarted)
+        has_other_cpus = self.has_other_cpus or other.has_other_cpus
+        return Outage(loses_quorum, self.homeless | other.homeless, self.restarted | other.restarted, has_other_cpus)
 
     @property
     def is_avoidable(self) -> bool:
@@ -61,7 +66,9 @@ def outage_of_drain(state: Design, node_id: str) -> Outage:
     if cluster.node(node_id).condition is NodeCondition.DOWN:
         return Outage()
     loses_quorum = len(cluster.nodes) > 1 and not _keeps_quorum_without(cluster, node_id)
-    return Outage(loses_quorum, _unable_to_leave(cluster, node_id).intersection(vm.id for vm in state.vms))
+    homeless = _unable_to_leave(cluster, node_id).intersection(vm.id for vm in state.vms)
+    has_other_cpus = bool(homeless) and not all(_fits_cpu(cluster.node(node_id), node) for node in cluster.nodes)
+    return Outage(loses_quorum, homeless, has_other_cpus=has_other_cpus)
 
 
 def restarts_of(task: Task, before: Design, after: Design) -> Outage:
@@ -133,6 +140,10 @@ def _can_migrate(design: Design, source: Node, target: Node) -> bool:
     """Whether a network joins the two servers, and no known difference of their CPUs keeps a running VM from moving."""
     if source is target:
         return True
-    is_cpu_unknown = source.cpu_vendor is target.cpu_vendor and cpu_order(source, target) is CpuOrder.UNKNOWN
-    fits_cpu = is_cpu_unknown or cpu_obstacle(source, target) is None
-    return fits_cpu and path_between(design, Down(), None, ends=(source, target)) is not None
+    return _fits_cpu(source, target) and path_between(design, Down(), None, ends=(source, target)) is not None
+
+
+def _fits_cpu(source: Node, target: Node) -> bool:
+    """What is unknown about the CPUs gets no verdict, and so is no obstacle."""
+    is_unknown = source.cpu_vendor is target.cpu_vendor and cpu_order(source, target) is CpuOrder.UNKNOWN
+    return is_unknown or cpu_obstacle(source, target) is None

@@ -10,6 +10,7 @@ from itertools import pairwise
 
 from msgspec import Struct
 
+from designer.analysis.rules.health import is_nearly_full
 from designer.base.frozen import Frozen
 from designer.comparison.diff.difference import CLUSTER, DESIGN_FIELDS, Difference, difference
 from designer.comparison.plan.edits import Edit
@@ -100,9 +101,7 @@ class _Sorter:
         self._changed: dict[str, set[str]] = {}
         for change in found.altered:
             self._changed.setdefault(change.element, set()).add(change.path[0])
-        self._volume_by_log: dict[str, str] = {}
-        for variant in (today, design):
-            self._volume_by_log |= {log: volume for volume, logs in logs_by_volume(variant).items() for log in logs}
+        self._key_by_log = self._keys_of_new_logs()
 
     def keyed_edits(self) -> Iterator[tuple[_TaskKey, Edit]]:
         for element in map(self._design.by_id.__getitem__, self._found.added):
@@ -129,16 +128,19 @@ class _Sorter:
                 return Work.REPAIR_WITNESS
             if design.witness is None:
                 return Work.REDUCTION
+        if work is Work.RESIZE and any(is_nearly_full(today.lun(edit.element)) for edit in edits):
+            return Work.FULL_VOLUME
         if work is Work.MEDIATOR and today.mediators and not design.mediators:
             return Work.REDUCTION
-        for edit in edits:
-            if edit.path == ("nics",) and _has_fewer_nics(design.node(edit.element), today.node(edit.element)):
-                return max(work, Work.REDUCTION)
-            if edit.path in {("memory_mib",), ("usable_gib",), ("drives",), ("rate_mbit",)}:
-                old = getattr(today.by_id[edit.element], edit.path[0])
-                if isinstance(edit.value, int) and edit.value < (old or 0):
-                    return max(work, Work.REDUCTION)
-        return work
+        return max(work, Work.REDUCTION) if any(map(self._is_reduction, edits)) else work
+
+    def _is_reduction(self, edit: Edit) -> bool:
+        if edit.path == ("nics",):
+            return _has_fewer_nics(self._design.node(edit.element), self._today.node(edit.element))
+        if edit.path not in {("memory_mib",), ("usable_gib",), ("drives",), ("rate_mbit",)}:
+            return False
+        old = getattr(self._today.by_id[edit.element], edit.path[0])
+        return isinstance(edit.value, int) and edit.value < (old or 0)
 
     def _edit_of(self, element_id: str, path: tuple[str, ...]) -> tuple[Work, Edit]:
         """Return the edit of the innermost listed field on this path, with its kind of work."""
@@ -256,7 +258,7 @@ class _Sorter:
 
     def _pair_key(self, old: LunPair, new: LunPair, name: str) -> _TaskKey:
         """Return the task for a field of a volume that stays on its arrays."""
-        if name == "state" and is_copy_behind(old) and not is_copy_behind(new):
+        if name in {"state", "writable"} and is_copy_behind(old) and not is_copy_behind(new):
             return Work.RESUME_REPLICATION, None
         if name in {"r1", "r2"} and old.r1.array == new.r1.array:
             is_resized = [copy.size_gib for copy in old.copies] != [copy.size_gib for copy in new.copies]
@@ -280,7 +282,7 @@ class _Sorter:
             case SanLink() if (key := self._server_key(element.node)) and key[0] is not Work.SERVER:
                 return key
             case LunPair():
-                return self._log_key(element) or (Work.NEW_VOLUME, element.arrays)
+                return self._key_by_log.get(element.id) or (Work.NEW_VOLUME, element.arrays)
             case VirtualMachine():
                 return Work.NEW_VMS, None
             case ResourceGroup():
@@ -293,21 +295,29 @@ class _Sorter:
                 return Work.RETIRE_SERVER, element.id
             case SanLink() if (key := self._server_key(element.node)) and key[0] is not Work.SERVER:
                 return key
-            case LunPair() if key := self._log_key(element):
-                return key
             case VirtualMachine():
                 return Work.REMOVE_VMS, None
             case ResourceGroup():
                 return Work.ROLES if self._design.find(element.vm) else Work.REMOVE_VMS, None
         return self._arbiter_key(element) or (Work.RETIRE, None)
 
-    def _log_key(self, lun: LunPair) -> _TaskKey | None:
-        """Return the task of the volume that this log comes or goes with; None if it is no such log."""
-        volume = self._design.find(self._volume_by_log.get(lun.id, ""))
-        if not isinstance(volume, LunPair):
-            return None
-        key = self._volume_key(volume, "r2")
-        return key if key[0] in {Work.NEW_VOLUME, Work.MIRROR, Work.STOP_MIRROR} else None
+    def _keys_of_new_logs(self) -> dict[str, _TaskKey]:
+        """Give each new mirror a new log volume on each of its arrays, since the existing logs are in use."""
+        design = self._design
+        logs = logs_by_volume(design)
+        new_ids = {log for own in logs.values() for log in own}.intersection(self._found.added)
+        unused = [lun for lun in design.luns if lun.id in new_ids]
+        keys = {}
+        for volume in map(design.lun, logs):
+            key = self._volume_key(volume, "r2")
+            if key[0] not in {Work.NEW_VOLUME, Work.MIRROR, Work.MOVE_VOLUME}:
+                continue
+            for copy in volume.copies:
+                candidates = [log for log in unused if log.r1.array == copy.array]
+                if log := min(candidates, key=lambda log: log.id not in logs[volume.id], default=None):
+                    keys[log.id] = key
+                    unused.remove(log)
+        return keys
 
     def _arbiter_key(self, element: Element) -> _TaskKey | None:
         """The paths to the witness also serve the mediator, and go with whichever of the two changes."""

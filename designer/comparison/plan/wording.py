@@ -9,6 +9,7 @@ from designer.comparison.plan.details import names_of
 from designer.comparison.plan.outages import Outage
 from designer.comparison.plan.tasks import Task
 from designer.comparison.plan.work import Work
+from designer.costs.bom_item import BomItem
 from designer.costs.parts import parts_of
 from designer.costs.specifications import Upgrade, product_word
 from designer.editing.hardware import measures
@@ -156,6 +157,8 @@ def outage_text(before: Design, after: Design, outage: Outage) -> Message | None
         reasons.append(
             msg("This step needs an outage of {names}, which no server can take.", names=names(outage.homeless))
         )
+    if outage.has_other_cpus:
+        reasons.append(msg("The servers' CPUs differ, which limits live migration."))
     if restarted := outage.restarted - outage.homeless:
         reasons.append(msg("This step needs an outage of {names} for one shutdown.", names=names(restarted)))
     return sentences(*reasons) if reasons else None
@@ -169,13 +172,18 @@ def is_rolling_upgrade(before: Design, after: Design, node_id: str) -> bool:
 
 def subjects_of(today: Design, design: Design, tasks: Sequence[Task]) -> tuple[Message, ...]:
     """Name the work for a summary. Changes to the configuration come last."""
-    subjects = dict.fromkeys(subject for task in tasks for subject in _subjects(today, design, task, tasks))
+    parts = parts_of(design)
+    subjects = dict.fromkeys(
+        subject for task in tasks for subject in _subjects(today, design, task, tasks, parts=parts)
+    )
     return tuple(sorted(subjects, key=lambda subject: subject == _CONFIGURATION))
 
 
-def _subjects(today: Design, design: Design, task: Task, tasks: Sequence[Task]) -> Iterator[Message]:
+def _subjects(
+    today: Design, design: Design, task: Task, tasks: Sequence[Task], *, parts: Sequence[BomItem]
+) -> Iterator[Message]:
     ids = task.ids
-    bought = [product_word(part.kind) for part in parts_of(design) if not set(part.subjects).isdisjoint(ids)]
+    bought = [product_word(part.kind) for part in parts if not set(part.subjects).isdisjoint(ids)]
     added = Counter(type(design.by_id[key]) for key in ids if key in design.by_id and key not in today.by_id)
     match task.work:
         case Work.SERVER | Work.STORAGE if upgrades := [_UPGRADES[word] for word in bought if word in _UPGRADES]:

@@ -24,12 +24,16 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 
 
 class Work(IntEnum):
-    """A kind of work. The order is that of the risk that it removes, the greatest first."""
+    """A kind of work. The order is that of the risk that it removes, the greatest first.
+
+    ``FULL_VOLUME`` and ``REDUCTION`` are only ranks, which work of another kind takes.
+    """
 
     # What is broken right now.
     REPAIR_SERVER = auto()
     REPAIR_WITNESS = auto()
     RESUME_REPLICATION = auto()
+    FULL_VOLUME = auto()
     # What other work needs first.
     ORDER = auto()
     NEW_SITE = auto()

@@ -11,6 +11,7 @@ import json
 import os
 import shutil
 import subprocess
+from copy import replace
 from dataclasses import dataclass
 from ipaddress import ip_network
 from pathlib import Path
@@ -26,6 +27,7 @@ from designer.model.witness import WitnessKind
 from designer.planning.network.addresses import address_plan
 from designer.runbook.assemble import assemble
 from designer.runbook.products.replica import replica_volumes
+from designer.runbook.steps import RunbookProcedure
 from designer.runbook.writers.script import script
 
 POWERSHELL = os.environ.get("GEOCLUSTER_PWSH") or shutil.which("pwsh")
@@ -82,12 +84,15 @@ def perform(
     names: dict = ENGLISH_NAMES,
     *,
     site: Design | None = None,
+    further: tuple[RunbookProcedure, ...] = (),
 ) -> dict[str, Result]:
     """Perform the acts in order on one mock cluster; ``administrator.ps1`` lists their kinds.
 
-    Of two clusters, the mocks are the bare hardware of one ``site``, or else both sites, already built.
+    Of two clusters, the mocks are the bare hardware of one ``site``, or else both sites, already built. The ``further``
+    procedures are added to the design's own.
     """
     runbook, module = assemble(design), folder / "FailoverClusters"
+    runbook = replace(runbook, procedures=(*runbook.procedures, *further))
     module.mkdir()
     are_both = design.replica is not None and site is None
     files = (*_MOCKS, *(("two_sites",) if are_both else ()), "storage")

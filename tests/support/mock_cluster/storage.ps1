@@ -193,7 +193,7 @@ function New-SRPartnership {
     }
 }
 function Get-SRPartnership { [CmdletBinding()] param()
-    $Luns.Where({ $_.IsPaired }).ForEach({ [pscustomobject] @{ SourceRGName = $_.Unit; DestinationRGName = $_.Copy } })
+    $Luns.Where({ $_.IsPaired }).ForEach({ [pscustomobject] @{ SourceComputerName = 'source'; SourceRGName = $_.Unit; DestinationComputerName = 'destination'; DestinationRGName = $_.Copy } })
 }
 function Set-SRNetworkConstraint {
     # In a stretch cluster, the interfaces are cluster networks (storage-replica-frequently-asked-questions).
@@ -214,8 +214,10 @@ function Get-SRNetworkConstraint {
     (unit $SourceRGName).Constraint
 }
 function Set-SRPartnership {
-    [CmdletBinding()] param([string] $NewSourceComputerName, [string] $SourceRGName, [string] $DestinationComputerName, [string] $DestinationRGName)
-    if ($away = $Luns.Where({ $_.Copy -eq $SourceRGName })) { $away.ForEach({ promote $_ }) }
+    [CmdletBinding()] param([string] $NewSourceComputerName, [string] $SourceRGName, [string] $DestinationComputerName, [string] $DestinationRGName,
+        [string] $SourceComputerName, [ValidateSet('Synchronous', 'Asynchronous')] [string] $ReplicationMode)
+    if ($ReplicationMode) { (unit $SourceRGName).ForEach({ $_.Mode = $ReplicationMode }) }
+    elseif ($away = $Luns.Where({ $_.Copy -eq $SourceRGName })) { $away.ForEach({ promote $_ }) }
     else { (unit $SourceRGName).ForEach({ giveBack $_ Synchronized }) }
 }
 function Get-SRGroup { [CmdletBinding()] param([string[]] $Name)

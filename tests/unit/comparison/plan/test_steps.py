@@ -15,6 +15,7 @@ from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.requirements.commands import SetFact
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.support.removal import without
+from designer.infrastructure.storage.capacity.logs import logs_by_volume
 from designer.model.array import PairState, ReplicationMode
 from designer.model.era import Era
 from designer.model.link import SanProtocol
@@ -68,6 +69,16 @@ def test_repairs_come_first_then_what_is_free_then_what_is_bought_then_the_test(
     ]
 
 
+def test_a_volume_that_is_nearly_full_is_enlarged_before_the_witness_moves():
+    today, copy = edited(with_copy(), SetProperty(COPY_ID, "witness", "kind", WitnessKind.CLOUD)).designs
+    lun = today.luns[0]
+    larger = {side: getattr(lun, side).evolve(size_gib=2 * lun.r1.size_gib) for side in ("r1", "r2")}
+    copy = changed(copy, "luns", lun.id, **larger)
+
+    assert kinds_of(changed(today, "luns", lun.id, free_gib=1), copy)[:2] == [Work.RESIZE, Work.WITNESS]
+    assert kinds_of(today, copy)[:2] == [Work.WITNESS, Work.RESIZE]
+
+
 def test_a_failed_witness_that_is_replaced_is_not_repaired_first():
     today, copy = edited(with_copy(), SetProperty(COPY_ID, "witness", "kind", WitnessKind.CLOUD)).designs
 
@@ -104,6 +115,17 @@ def test_a_mirror_waits_for_the_capacity_of_its_array_and_then_for_its_first_cop
 
     assert (capacity.work, mirror.work, mirror.group) == (Work.STORAGE, Work.MIRROR, StepGroup.AFTER_DELIVERY)
     assert "first copy" in str(mirror.check)
+
+
+def test_a_new_mirror_gets_the_new_log_volumes_even_if_it_is_the_first_volume():
+    today, copy = with_copy(STORAGE_REPLICA).designs
+    new_logs = logs_by_volume(copy)[[lun.id for lun in copy.luns if lun.r2][-1]]
+    today = without(changed(today, "luns", today.luns[0].id, r2=None), tuple(new_logs))
+
+    mirror, _test = steps_of(today, copy)
+
+    assert len(new_logs) == 2
+    assert set(mirror.ids) == {today.luns[0].id, *new_logs}
 
 
 def test_a_drain_without_room_waits_for_the_memory_that_gives_it_room():
@@ -145,6 +167,7 @@ def test_vms_on_the_newest_cpu_cannot_be_drained_to_older_ones():
     opened, _test = steps_of(today, with_memory(copy, 768, "p1"))
 
     assert opened.outage.homeless == {vm.id for vm in today.vms_on("p1")}
+    assert "CPUs differ" in str(opened.outage_text)
 
 
 def test_the_new_adapters_are_in_before_the_protocol_changes_and_the_old_ones_go_after_it():
