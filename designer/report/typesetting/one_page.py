@@ -2,8 +2,8 @@
 
 If the page is too short, the paragraphs first move closer together. Then the picture goes; the chapter on the
 architecture has it too. Then a table gives way to its short form, and then the last risks go, if that is enough; the
-chapter on failures has them. A summary that is still too long, such as one with long texts of the architect's, runs on
-to a second page.
+chapter on failures has them. So do the last causes of a review, which its note then names. A summary that is still too
+long, such as one with long texts of the architect's, runs on to a second page.
 """
 
 from collections.abc import Callable
@@ -16,6 +16,7 @@ CLOSE_LOOKS = LOOKS | {
     Look.BODY: LOOKS[Look.BODY].clone("close-body", spaceAfter=4),
     Look.LEAD: LOOKS[Look.LEAD].clone("close-lead", spaceBefore=8, spaceAfter=3),
 }
+_LEAST_CAUSES = 3
 
 
 def fitted_to_page(summary: Section, height_of: Callable[[Section], float], page_height: float) -> Section:
@@ -32,7 +33,7 @@ def fitted_to_page(summary: Section, height_of: Callable[[Section], float], page
 
     shorter = replace(summary, blocks=tuple(map(_in_short_form, needed)))
     while height_of(shorter) > page_height:
-        blocks = tuple(map(_without_last_risk, shorter.blocks))
+        blocks = tuple(map(_without_last_cause, map(_without_last_risk, shorter.blocks)))
         if blocks == shorter.blocks:
             return without_picture
         shorter = replace(shorter, blocks=blocks)
@@ -44,6 +45,15 @@ def _in_short_form(block: Block) -> Block:
     if not isinstance(block, Table) or not block.short_form or block.caption or block.note:
         return block
     return Paragraph(block.short_form, name=block.name)
+
+
+def _without_last_cause(block: Block) -> Block:
+    """The first causes stay, and all do if the architect has reworded the note."""
+    if not isinstance(block, Table) or not block.notes_when_cut or len(block.rows) <= _LEAST_CAUSES:
+        return block
+    if block.note != block.notes_when_cut[len(block.rows) - 1]:
+        return block
+    return replace(block, rows=block.rows[:-1], note=block.notes_when_cut[len(block.rows) - 2])
 
 
 def _without_last_risk(block: Block) -> Block:

@@ -54,7 +54,9 @@ class Typesetter(Struct, frozen=True):
             body = f'<font name="{strong}">{self.markup(label, Face.SEMIBOLD)}</font> {body}'
         if note:
             grey = colour(Role.DIM).hexval()
-            body += f'<br/><font size="{NOTE_SIZE}" color="{grey}">{self.markup(note, face)}</font>'
+            plain = Face.REGULAR if face is Face.SEMIBOLD else face
+            font = f'<font name="{plain.value}" size="{NOTE_SIZE}" color="{grey}">'
+            body += f"<br/>{font}{self.markup(note, plain)}</font>"
         return Paragraph(body, style)
 
     def width(self, text: str, size: float, face: Face) -> float:

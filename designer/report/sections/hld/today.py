@@ -7,11 +7,11 @@ from designer.assessment.review.cause import Purchase, ReviewCause
 from designer.assessment.review.causes import review_causes
 from designer.base.texts import Message, msg, sentences
 from designer.report.column_table import TableBuilder
-from designer.report.content import Block, Paragraph
+from designer.report.content import Block, Cell, Paragraph
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.story.advice import site_losses_text
 from designer.report.sections.story.headlines import as_sentence, failure_headline
-from designer.report.sections.story.review import add_remedies, title_cell
+from designer.report.sections.story.review import cost_text, title_cell
 from designer.report.sections.variants import overview_figure
 
 _DIAGRAM_HEIGHT = 190.0
@@ -33,9 +33,9 @@ def state_blocks(evidence: Evidence, today: AnalysedDesign) -> Iterator[Block]:
         return
     table = TableBuilder(causes)
     table.add(msg("Cause"), title_cell, share=2.6)
-    table.add(msg("What we found, and what follows"), lambda cause: cause.explanation, share=5)
+    table.add(msg("What we found, and what follows"), lambda cause: cause.explanation, share=6)
     if evidence.is_review:
-        add_remedies(table, evidence)
+        table.add(msg("Remedy and cost"), lambda cause: Cell(cause.remedy, note=cost_text(cause, evidence)), share=3.6)
     note = _note(causes, with_costs=evidence.is_review)
     yield replace(table.build(msg("What needs attention today"), note, name="today-rows"), has_marks=True)
 

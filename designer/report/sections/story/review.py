@@ -53,7 +53,7 @@ def _failure_results(today: Assessment) -> list[tuple[Message, RequirementRow]]:
 
 
 def leading_causes(today: Assessment) -> tuple[ReviewCause, ...]:
-    """Return the first causes, as many as the summary's page has room for."""
+    """Return the first causes, about as many as the summary's page has room for. The PDF can drop more."""
     causes, length = review_causes(today)[:_MOST_IN_SUMMARY], 0
     for count, cause in enumerate(causes):
         texts = (cause.title, cause.effect or cause.explanation, cause.remedy)
@@ -68,9 +68,10 @@ def summary_causes_table(evidence: Evidence) -> Table:
     causes = leading_causes(today)
     table = TableBuilder(causes)
     table.add(msg("Cause, and what follows"), _cause_with_effect, share=6.4)
-    add_remedies(table, evidence)
-    further = _further_text(review_causes(today)[len(causes) :])
-    return replace(table.build(note=further or "", name="open-points"), has_marks=True)
+    table.add(msg("Remedy"), lambda cause: cause.remedy, share=3.8)
+    table.add(msg("Cost"), lambda cause: cost_text(cause, evidence), share=0.1, least=_COST_WIDTH)
+    notes = tuple(_further_text(review_causes(today)[count + 1 :]) or "" for count in range(len(causes)))
+    return replace(table.build(note=notes[-1], name="open-points"), has_marks=True, notes_when_cut=notes)
 
 
 def _cause_with_effect(cause: ReviewCause) -> Cell:
@@ -79,11 +80,6 @@ def _cause_with_effect(cause: ReviewCause) -> Cell:
 
 def title_cell(cause: ReviewCause) -> Cell:
     return Cell(cause.title, Tone.BAD if cause.is_serious else Tone.CAUTION, strong=True)
-
-
-def add_remedies(table: TableBuilder[ReviewCause], evidence: Evidence) -> None:
-    table.add(msg("Remedy"), lambda cause: cause.remedy, share=3.4)
-    table.add(msg("Cost"), lambda cause: cost_text(cause, evidence), share=1.7, least=_COST_WIDTH)
 
 
 def cause_items(evidence: Evidence) -> tuple[Message, ...]:

@@ -5,6 +5,7 @@ from copy import replace
 from functools import cache
 from io import BytesIO
 from math import ceil
+from random import Random
 
 import pytest
 from pypdf import PdfReader
@@ -60,7 +61,16 @@ from tests.support.findings import found
 from tests.support.network_designs import with_port
 from tests.support.shipped import sample_project
 from tests.support.switched import on_iscsi
-from tests.support.today import COPY_ID, TODAY_ID, edited, grown_cluster, with_copy, with_today
+from tests.support.today import (
+    COPY_ID,
+    TODAY_ID,
+    edited,
+    grown_cluster,
+    seeded_today,
+    with_copy,
+    with_faults,
+    with_today,
+)
 
 NEW_ID = "three-plus-three"
 
@@ -105,7 +115,8 @@ def test_current_state_has_todays_memory_witness_and_resiliency_findings(design_
 def test_the_summary_the_chapter_and_the_slides_give_the_same_causes_remedies_and_costs():
     review = chapters(TODAY_ID)
     in_summary = rows_of(review["Summary"], "open-points")
-    in_chapter = [[title, remedy, cost] for title, _, remedy, cost in rows_of(review["Current state"], "today-rows")]
+    (table,) = (block for block in walk((review["Current state"],)) if block.name.endswith("today-rows"))
+    in_chapter = [[str(title.text), str(remedy.text), str(remedy.note)] for title, _, remedy in table.rows]
     evidence = gather(project(), translator("en"), FallbackRuler(), design_id=TODAY_ID)
     on_slide = SlideWording(ClientAdvice(evidence)).lines("decision/open-points")
 
@@ -118,7 +129,7 @@ def test_the_summary_of_a_review_tells_the_loss_of_a_server_and_of_each_site():
     server, primary, secondary = rows_of(chapters(TODAY_ID)["Summary"], "results")
 
     assert "server" in server[0]
-    assert "all 40\u00a0VMs stop" in primary[1].replace("40 VMs", "40\u00a0VMs")  # its witness is there
+    assert re.match(r"all 40\sVMs stop", primary[1])  # its witness is there
     assert "secondary" in secondary[0]
 
 
@@ -242,6 +253,17 @@ def test_issuing_a_review_puts_its_drafts_away(tmp_path):
     assert [path.name for path in tmp_path.glob("draft*/*.pdf")] == ["review-hld.pdf"]
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("seed", "language"), [(29, "cs"), (29, "en"), (7, "cs"), (10, "cs")])
+def test_the_summary_of_a_review_with_many_causes_fits_one_page(seed, language):
+    today, words = with_faults(seeded_today(seed), Random(seed)), translator(language)
+
+    written = report(Project(designs=(today,)), translator=words, design_id=today.id)
+
+    after_summary = PdfReader(BytesIO(written)).pages[3].extract_text()
+    assert f"2 {words.render(Chapter.SCOPE.heading)}" in " ".join(after_summary.split())[:120]
+
+
 def recorded(design):
     return edited(Project(designs=(design.evolve(id=TODAY_ID),)), MarkToday(TODAY_ID, "Today"))
 
@@ -303,7 +325,7 @@ def test_the_memory_action_names_the_servers_that_its_own_failure_leaves_short()
 
 def test_only_a_review_has_todays_actions_and_gives_each_once():
     review, plan = (rows_of(chapters(key)["Current state"], "today-rows") for key in (TODAY_ID, COPY_ID))
-    remedies = [remedy for _, _, remedy, _ in review]
+    remedies = [remedy for _, _, remedy in review]
 
     assert plan == [row[:2] for row in review]
     assert len(set(remedies)) == len(remedies)
