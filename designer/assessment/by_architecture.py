@@ -8,6 +8,7 @@ from designer.infrastructure.storage.lookup import kinds_of
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.architecture import Architecture
 from designer.model.design import Design
+from designer.model.health import is_copy_behind
 from designer.model.site import Site, SiteRole
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
@@ -72,6 +73,8 @@ class FailureWords:
 
     def protection_note(self, design: Design, _verdict: Verdict) -> Message | None:
         """Say what it means that the verdict leaves the data unprotected."""
+        if design.is_today and any(map(is_copy_behind, design.luns)):
+            return None  # replication has stopped already, and every failure would seem to stop it
         has_replica = any(kind.has_replica for kind in kinds_of(design))
         return REPLICATION_STOPS if has_replica else _LESS_REDUNDANCY
 

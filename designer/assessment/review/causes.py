@@ -27,6 +27,7 @@ from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, wit
 from designer.model.design import Design
 from designer.model.health import as_healthy
 from designer.model.link import NetworkLink
+from designer.planning.sizing.distance import is_latency_assumed
 
 MISSING_VALUE = "missing-value"
 """The key of a cause that only asks for a value which nobody has given."""
@@ -43,7 +44,7 @@ _WORST_FIRST = (
     # Some VMs stay off.
     *("memory", _OTHER_SERIOUS, "SF02", "SF03", MISSING_VALUE, "CL26", "CL25"),
     # Recovery is slow, or one part has no spare.
-    *("QU23", "QU14", "ST17", "NE06", "NE10", "NE07", "NE08", "NE21", "MG04", "memory-on-site"),
+    *("QU23", "QU14", "ST17", "NE06", "NE10", "NE07", "NE08", "NE21", "MG04", "MG02", "memory-on-site"),
     _OTHER,
 )
 _NEED_NO_PURCHASE = (
@@ -58,6 +59,7 @@ _TITLES = {
     "CL26": msg("The VMs of one service fail together"),
 }
 """Plainer titles than those of the rules."""
+_SINGLE_LINK_RULE = "QU14"
 _MOST_FINDINGS = 3
 
 
@@ -92,7 +94,8 @@ def _of_one_rule(design: Design, findings: Sequence[Finding]) -> ReviewCause:
     if more := len(findings) - len(told):
         further = msg_n("We found {n} more such case.", "We found {n} more such cases.", more)
         explanation = sentences(explanation, further)
-    is_present_fault = rule.id in _PRESENT_FAULTS
+    if rule.id == _SINGLE_LINK_RULE and _are_links_assumed(design):
+        explanation = sentences(msg("We had to assume the links between the sites."), explanation)
     return ReviewCause(
         rule.id,
         _TITLES.get(rule.id, rule.title),
@@ -102,15 +105,20 @@ def _of_one_rule(design: Design, findings: Sequence[Finding]) -> ReviewCause:
         is_serious=has_error(findings),
         findings=tuple(findings),
         row_ids=tuple(filter(None, (row_judging(design, finding) for finding in findings))),
-        is_present_fault=is_present_fault,
+        is_present_fault=rule.id in _PRESENT_FAULTS,
     )
 
 
 def _cost_of_rule(design: Design, findings: Sequence[Finding]) -> Purchase | UnsizedCost:
     rule = findings[0].rule
-    if rule == "QU14" and len(design.network_links) == 1:
+    if rule == _SINGLE_LINK_RULE and len(design.network_links) == 1 and not _are_links_assumed(design):
         return Purchase(design, _with_second_link(design, design.network_links[0]))
     return UnsizedCost.NO_PURCHASE if rule in _NEED_NO_PURCHASE else UnsizedCost.NOT_ESTIMATED
+
+
+def _are_links_assumed(design: Design) -> bool:
+    """Whether nobody has given a distance or a latency. Windows cannot see the links, so an import has neither."""
+    return all(is_latency_assumed(design, link) for link in design.network_links)
 
 
 def _with_second_link(design: Design, link: NetworkLink) -> Design:

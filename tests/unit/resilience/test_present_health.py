@@ -11,6 +11,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.recovery import LostData
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import judged_table
+from designer.assessment.stopped_replication import lone_replicators
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.variants import DuplicateDesign
 from designer.model.array import PairState
@@ -82,6 +83,13 @@ def test_a_copy_of_today_starts_healthy_and_stays_so():
         assert copy.node("s2").condition is NodeCondition.UP
         assert not copy.witness.is_failed
         assert copy.luns[0].state is PairState.SYNCHRONIZED
+
+
+def test_no_server_is_said_to_stop_replication_that_has_stopped_already():
+    today = with_today().today
+    suspended = Assessment(changed(today, "luns", today.luns[0].id, state=PairState.SUSPENDED))
+
+    assert lone_replicators(suspended.design, suspended.singles.of()) == ()
 
 
 def test_the_free_space_of_a_volume_grows_with_it():

@@ -75,6 +75,14 @@ def test_synchronous_replication_is_not_advised_beyond_its_latency():
     assert "Switch" not in str(causes_of(far)["lagging-copy"].remedy)
 
 
+def test_a_second_link_has_a_price_only_once_the_distance_is_known():
+    today = seeded_today(0)
+    measured = today.evolve(network_links=tuple(link.evolve(distance_km=20) for link in today.network_links))
+
+    assert causes_of(today)["QU14"].cost is UnsizedCost.NOT_ESTIMATED
+    assert len(causes_of(measured)["QU14"].cost.after.network_links) == 2
+
+
 def test_an_accepted_finding_is_no_cause():
     accepted = neglected().evolve(waivers=(Waiver(rule="ST05", reason="The ERP is being retired."),))
 
