@@ -25,7 +25,7 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.events import WaitEnds
 from designer.engine.kernel.queries import seen_at
 from designer.engine.kernel.safety import Violation
-from designer.engine.kernel.state import ClusterState, NodeCondition, PartHealth
+from designer.engine.kernel.state import ClusterState, NodeStatus, PartHealth
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
 from designer.engine.one_cluster import OneCluster
 from designer.engine.replica.rules import TwoClusterRules
@@ -249,7 +249,7 @@ def _planned_off(clusters: RunningClusters, end: ClusterState) -> frozenset[str]
 
     There are none after a clean shutdown in which nothing has failed.
     """
-    has_failed_node = any(node.condition is NodeCondition.DOWN and not node.is_switched_off for node in end.nodes)
+    has_failed_node = any(node.condition is NodeStatus.DOWN and not node.is_switched_off for node in end.nodes)
     parts = (*end.sites, *end.arrays)
     has_failed_part = any(part.health is PartHealth.DOWN and not part.is_switched_off for part in parts)
     if any(node.is_switched_off for node in end.nodes) and not (has_failed_node or has_failed_part):

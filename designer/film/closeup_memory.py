@@ -15,7 +15,7 @@ from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Mark, Path, area
 from designer.drawing.graphics.scene import SceneItem
-from designer.engine.kernel.state import Act, ClusterState, NodeCondition, Procedure, ProcedureKind, VmCondition
+from designer.engine.kernel.state import Act, ClusterState, NodeStatus, Procedure, ProcedureKind, VmCondition
 from designer.engine.kernel.timeline import Timeline
 from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, NOTE, VM_INDENT, Migration, item
 
@@ -77,7 +77,7 @@ def memory_maps(
         elif any(stage.act is Act.CONNECT for stage in procedure.stages[: procedure.index + 1]):
             maps[migration.source], maps[migration.target] = _copying(procedure, vm.assigned_mib, time_us, volumes)
     return {
-        node: _uniform(PageState.FREE) if state.node(node).condition is NodeCondition.DOWN else pages
+        node: _uniform(PageState.FREE) if state.node(node).condition is NodeStatus.DOWN else pages
         for node, pages in maps.items()
     }
 

@@ -15,7 +15,7 @@ from designer.drawing.symbols.pictograms import building, scales, server_front
 from designer.drawing.symbols.site import RADIUS, ROLE_OF, title_text
 from designer.drawing.symbols.store_sign import store_sign
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState, NodeCondition
+from designer.engine.kernel.state import ClusterState, NodeStatus
 from designer.film.closeup_layout import NOTE, PADDING, SITE_HEAD, SMALL_NAME, TITLE, CloseupLayout, SiteBox, item
 from designer.infrastructure.storage.access import is_witness_down
 from designer.model.design import Design
@@ -25,14 +25,14 @@ from designer.planning.auto_layout import witness_site
 
 FAILED = msg_in("state of an element", "failed")
 NODE_FAULTS = {
-    NodeCondition.DOWN: FAILED,
-    NodeCondition.ISOLATED: msg_in("state of an element", "isolated"),
-    NodeCondition.STOPPED: msg_in("state of a node", "stopped"),
+    NodeStatus.DOWN: FAILED,
+    NodeStatus.ISOLATED: msg_in("state of an element", "isolated"),
+    NodeStatus.STOPPED: msg_in("state of a node", "stopped"),
 }
 _NODE_HEALTHS = {
-    NodeCondition.DOWN: Health.DOWN,
-    NodeCondition.ISOLATED: Health.ISOLATED,
-    NodeCondition.STOPPED: Health.PENDING,
+    NodeStatus.DOWN: Health.DOWN,
+    NodeStatus.ISOLATED: Health.ISOLATED,
+    NodeStatus.STOPPED: Health.PENDING,
 }
 _SMALL_GAP = 5.0
 _SMALL_SIGN, _SMALL_NOTE = 22.0, 17.0
@@ -40,9 +40,7 @@ _SMALL_SIGN, _SMALL_NOTE = 22.0, 17.0
 _MOST_NAME_ROWS = 4
 
 
-def host_card(
-    box: Rect, name: str, note: Message, lettering: Lettering, *, condition: NodeCondition
-) -> tuple[Mark, ...]:
+def host_card(box: Rect, name: str, note: Message, lettering: Lettering, *, condition: NodeStatus) -> tuple[Mark, ...]:
     """Draw the card of an opened node: its front and name on the left, and a note or its fault on the right."""
     front = Rect(box.x + PADDING, box.y + 9, 66, 22)
     fault = NODE_FAULTS.get(condition)
@@ -151,7 +149,7 @@ def _other_nodes(
         note = msg("{n} down", n=lost) if lost else counted(sum(hosted[node.id] for node in rest), roles=roles)
         title = msg_n("+{n} node", "+{n} nodes", len(rest))
         marks = _small_card(box, (title, note), lettering, failed=bool(lost))
-        yield item(f"{rest[0].site}:more", rest[0].site, (*marks, _small_front(box, NodeCondition.UP)))
+        yield item(f"{rest[0].site}:more", rest[0].site, (*marks, _small_front(box, NodeStatus.UP)))
 
 
 def _wide_witness(place: Rect, texts: tuple[str, Message | str], role: Role, lettering: Lettering) -> tuple[Mark, ...]:
@@ -163,7 +161,7 @@ def _wide_witness(place: Rect, texts: tuple[str, Message | str], role: Role, let
     return *_small_card(box, texts, lettering, failed=role is Role.FAILED, texts_in=inner), *scales(sign, role)
 
 
-def _small_front(box: Rect, condition: NodeCondition) -> Mark:
+def _small_front(box: Rect, condition: NodeStatus) -> Mark:
     front = Rect(box.centre.x - 25, box.y + 6, 50, 13)
     health = _NODE_HEALTHS.get(condition, Health.UP)
     return Group(server_front(front, health), opacity=0.6 if health is Health.UP else 1.0)

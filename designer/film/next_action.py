@@ -17,7 +17,7 @@ from designer.base.units import US_PER_MIN, US_PER_MS
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.guest_status import GuestStatus, is_powered_on, own_status
 from designer.engine.kernel.queries import running_in_quarantine
-from designer.engine.kernel.state import NodeCondition, QuorumState, Waiting
+from designer.engine.kernel.state import NodeStatus, QuorumState, Waiting
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Step, Timeline
 from designer.engine.narration.actions import action_title
@@ -339,7 +339,7 @@ class _Administrator:
     def _force_quorum(self, quorum: QuorumState) -> Iterator[_Proposal]:
         """Force quorum on the running node that can write to the most LUNs; then the most votes decide."""
         state, votes = self._state, dict(quorum.votes)
-        running = [node.id for node in state.nodes if node.id in votes and node.condition is not NodeCondition.DOWN]
+        running = [node.id for node in state.nodes if node.id in votes and node.condition is not NodeStatus.DOWN]
         quarantined = running_in_quarantine(state)
         running = [node_id for node_id in running if node_id not in quarantined]
         worth_forcing = reach_in(self._design, down_of(state)).worth_forcing
@@ -427,7 +427,7 @@ class _Administrator:
         down = (vm for vm in self._state.vms if vm.down_since_us is not None and not vm.is_shut_down)
         # A cluster notes what each of its own VMs waits for.
         unattended = (vm for vm in down if vm.waits_for is None and vm.id not in tried)
-        vm_ids = [vm.id for vm in unattended if self._state.node(vm.node).condition is not NodeCondition.DOWN]
+        vm_ids = [vm.id for vm in unattended if self._state.node(vm.node).condition is not NodeStatus.DOWN]
         starts = (Action(kind=ActionKind.START, target=vm_id) for vm_id in vm_ids)
         allowed = tuple(start for start in starts if self._rules.refusal(self._state, start) is None)
         return _Proposal(_start_label(len(allowed)), allowed, self._decided_ms)

@@ -11,7 +11,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Mark, area, bounds_of, line
 from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SceneItem
 from designer.drawing.symbols.pill import label, label_height
-from designer.engine.kernel.state import ClusterState, NodeCondition, QuorumState
+from designer.engine.kernel.state import ClusterState, NodeStatus, QuorumState
 from designer.model.design import Design
 
 _MARGIN = 6.0
@@ -42,7 +42,7 @@ def partition_items(
     design: Design, state: ClusterState, cards: Mapping[str, Rect], lettering: Lettering
 ) -> Iterator[SceneItem]:
     """Yield a region per partition and site, and their labels; none while regrouping or if all nodes up have quorum."""
-    up = {node.id for node in state.nodes if node.condition is not NodeCondition.DOWN}
+    up = {node.id for node in state.nodes if node.condition is not NodeStatus.DOWN}
     for quorum in state.quorums:
         yield from _partition_items(design, quorum, up.intersection(dict(quorum.votes)), cards, lettering=lettering)
 

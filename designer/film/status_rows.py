@@ -7,7 +7,7 @@ from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.backup.job import usable_backups
 from designer.engine.kernel.guest_status import GuestStatus
-from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition, VmData
+from designer.engine.kernel.state import ClusterState, NodeStatus, VmCondition, VmData
 from designer.engine.status.run_status import RunStatus, whole_sites_down
 from designer.film.failed_parts import FailedParts, has_lost_protected_vm
 from designer.infrastructure.storage.capacity.logs import log_volumes
@@ -71,7 +71,7 @@ def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> Statu
         return StatusRow(_QUORUM, msg_in("quorum", "no cluster"), Role.DIM)
     if not status.has_quorum:
         return StatusRow(_QUORUM, msg_in("quorum", "lost"), Role.FAILED)
-    gone = {node_id for node_id in quorum.active_members if state.node(node_id).condition is NodeCondition.DOWN}
+    gone = {node_id for node_id in quorum.active_members if state.node(node_id).condition is NodeStatus.DOWN}
     held = quorum.votes_held - sum(vote for node_id, vote in quorum.votes if node_id in gone)
     # A node that is shut down or started cleanly puts nothing in doubt, as long as a majority is there.
     if (gone or not quorum.settled) and (held < quorum.need or FailedParts(design, state).has_any):

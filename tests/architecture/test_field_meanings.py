@@ -15,6 +15,7 @@ from designer.planning.storage_choice import StorageChoice
 from tests.support.builders import full_project
 from tests.support.surroundings import surrounded
 from tests.support.tiers import ERP, tiered
+from tests.support.today import with_today
 from tests.support.unstretched import replicated
 
 pytest.importorskip("PySide6.QtWidgets", exc_type=ImportError)
@@ -42,7 +43,13 @@ def _fields():
             (OTHER_REPLICATION, WitnessPlace.DISK),
         )
     )
-    for design in (*full_project().designs, *current, surrounded(replicated()), tiered(replicated(), (ERP, slice(1)))):
+    for design in (
+        *full_project().designs,
+        with_today().today,
+        *current,
+        surrounded(replicated()),
+        tiered(replicated(), (ERP, slice(1))),
+    ):
         dynamic = [vm.evolve(memory=vm.memory.evolve(kind=MemoryKind.DYNAMIC)) for vm in design.vms]
         roles = [vm.evolve(kind=WorkloadKind.SQL_SERVER) for vm in design.vms]
         assumed = [vm.evolve(assumed_sizes=(SizeKind.MEMORY,)) for vm in design.vms]

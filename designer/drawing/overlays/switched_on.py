@@ -2,7 +2,7 @@
 
 from copy import replace
 
-from designer.engine.kernel.state import ClusterState, NodeCondition, NodeState, PartState
+from designer.engine.kernel.state import ClusterState, NodeState, NodeStatus, PartState
 
 
 def with_all_switched_on(state: ClusterState) -> ClusterState:
@@ -13,8 +13,8 @@ def with_all_switched_on(state: ClusterState) -> ClusterState:
     off_nodes = tuple(node.id for node in state.nodes if node.is_switched_off)
     if not off_nodes and not any(part.is_switched_off for part in (*state.sites, *state.arrays)):
         return state
-    has_failed_node = any(node.condition is NodeCondition.DOWN and not node.is_switched_off for node in state.nodes)
-    stopped = tuple(node.id for node in state.nodes if node.condition is NodeCondition.STOPPED)
+    has_failed_node = any(node.condition is NodeStatus.DOWN and not node.is_switched_off for node in state.nodes)
+    stopped = tuple(node.id for node in state.nodes if node.condition is NodeStatus.STOPPED)
     return replace(
         state,
         nodes=tuple(NodeState(node.id) if node.is_switched_off else node for node in state.nodes),

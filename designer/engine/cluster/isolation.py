@@ -15,8 +15,8 @@ from designer.engine.kernel.state import (
     ON_A_NODE,
     Act,
     ClusterState,
-    NodeCondition,
     NodeState,
+    NodeStatus,
     Phase,
     Procedure,
     ProcedureKind,
@@ -64,7 +64,7 @@ def keep_on_isolated_node(context: EventContext, vm_id: str) -> bool:
     A VM on cluster disks is paused; one without a disk keeps running, unmonitored. Other roles go down.
     """
     vm, busy = context.vm(vm_id), context.procedure_of(vm_id)
-    if context.state.node(vm.node).condition is not NodeCondition.ISOLATED or vm_id in context.plan.roles:
+    if context.state.node(vm.node).condition is not NodeStatus.ISOLATED or vm_id in context.plan.roles:
         return False
     if vm.condition is VmCondition.STALLED and _has_storage_resiliency(context, vm_id):
         context.vm_does(vm_id, VmTrigger.PAUSE_CRITICAL)
@@ -124,7 +124,7 @@ def begin_resiliency_periods(context: EventContext, members: tuple[str, ...] = (
     owners = _vm_owners(context)
     for node in context.state.nodes:
         running = context.procedure_of(node.id)
-        is_isolated = node.condition is NodeCondition.ISOLATED
+        is_isolated = node.condition is NodeStatus.ISOLATED
         is_missed = bool(active_members) and node.id in members and node.id not in active_members and node.id in owners
         is_missed = is_missed and not node.is_switched_off
         if running is None and (is_isolated or is_missed):
@@ -138,7 +138,7 @@ def isolate(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Begin the resiliency period of a node and record the pause of its VMs."""
     node = procedure.subject
     condition = context.state.node(node).condition
-    if condition is not NodeCondition.ISOLATED:
+    if condition is not NodeStatus.ISOLATED:
         narration = narrator_for(context.plan.design).unmonitored(context.plan.name(node), stage.duration_us)
         context.record_stage(narration, stage, subject=node)
         return

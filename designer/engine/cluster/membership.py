@@ -29,7 +29,7 @@ from designer.engine.kernel.state import CLUSTER as CLUSTER  # noqa: PLC0414 - a
 from designer.engine.kernel.state import (
     ON_A_NODE,
     Act,
-    NodeCondition,
+    NodeStatus,
     Phase,
     Procedure,
     ProcedureKind,
@@ -155,7 +155,7 @@ def _is_back_in_time(context: EventContext, running: Procedure, partitions: tupl
     """Whether heartbeats returned before the threshold, with no node down and the witness up."""
     state = context.state
     is_missing = running.stages[running.index].act is Act.DETECT
-    are_all_up = all(state.node(node_id).condition is NodeCondition.UP for group in partitions for node_id in group)
+    are_all_up = all(state.node(node_id).condition is NodeStatus.UP for group in partitions for node_id in group)
     has_witness = bool(state.temporary_share) or not is_witness_down(context.plan.design, context.down)
     return is_missing and are_all_up and partitions == state.quorum.partitions and has_witness
 
@@ -202,7 +202,7 @@ def force(context: EventContext, node_id: str) -> None:
 def why_not_forced(context: EventContext, node_id: str) -> Message | None:
     """Return why quorum cannot be forced on the node, as a clause, or None if it can."""
     plan, state, members = context.plan, context.state, context.state.quorum.active_members
-    if state.node(node_id).condition is NodeCondition.DOWN:
+    if state.node(node_id).condition is NodeStatus.DOWN:
         return msg("{node} is not running", node=plan.name(node_id))
     if quarantined := quarantine_obstacle(plan.design, state, (node_id,)):
         return quarantined
@@ -227,7 +227,7 @@ def start_to_join(context: EventContext, node_id: str) -> None:
     node = context.state.node(node_id)
     before = node.condition.value
     context.node_does(node_id, NodeTrigger.START)
-    if node.condition is not NodeCondition.UP:
+    if node.condition is not NodeStatus.UP:
         context.put_node(replace(context.state.node(node_id), joins_only=True, is_switched_off=False))
     narration = explain_prevent_quorum(context.plan.name(node_id))
     after = context.state.node(node_id).condition.value
@@ -323,7 +323,7 @@ def _explain_intervention(context: EventContext, count: Quorum) -> Narration:
 
 
 def _has_running_node(context: EventContext) -> bool:
-    return any(node.condition is not NodeCondition.DOWN for node in context.state.nodes)
+    return any(node.condition is not NodeStatus.DOWN for node in context.state.nodes)
 
 
 def _keep_off(context: EventContext) -> None:
@@ -358,7 +358,7 @@ def _apply(context: EventContext, count: Quorum, cut_off_by: Mapping[str, int | 
             take_back(context, node.id)
             if node.joins_only:
                 context.put_node(replace(context.state.node(node.id), joins_only=False))
-        elif node.condition is not NodeCondition.DOWN:
+        elif node.condition is not NodeStatus.DOWN:
             lose(context, node)
     regrouped = replace(
         old,

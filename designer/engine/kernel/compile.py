@@ -21,8 +21,8 @@ from designer.engine.kernel.state import (
     FabricState,
     GroupState,
     GroupStatus,
-    NodeCondition,
     NodeState,
+    NodeStatus,
     PairCondition,
     PairWrites,
     PartHealth,
@@ -385,7 +385,7 @@ def down_of(state: ClusterState) -> Down:
     """Return the state's failed components."""
     nodes = state.nodes
     return Down(
-        nodes=frozenset(node.id for node in nodes if node.condition is NodeCondition.DOWN),
+        nodes=frozenset(node.id for node in nodes if node.condition is NodeStatus.DOWN),
         nics=frozenset((node.id, network) for node in nodes for network in node.lost_nics),
         enablers=frozenset(node.id for node in nodes if not node.enabler),
         # The network
@@ -434,9 +434,9 @@ def _initial_nodes(design: Design, down: Down, quorum: QuorumState) -> tuple[Nod
     paused = paused_nodes(design)
     states = []
     for node in design.nodes:
-        condition = NodeCondition.UP if node.id in quorum.active_members else NodeCondition.STOPPED
+        condition = NodeStatus.UP if node.id in quorum.active_members else NodeStatus.STOPPED
         if node.id in down.nodes:
-            condition = NodeCondition.DOWN
+            condition = NodeStatus.DOWN
         missed_us = (0,) if node.id in down.stale else ()
         states.append(NodeState(node.id, condition, paused=node.id in paused, missed_us=missed_us))
     return tuple(states)

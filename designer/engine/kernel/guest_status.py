@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from designer.engine.kernel.state import ON_A_NODE, ClusterState, NodeCondition, VmCondition, VmState
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, NodeStatus, VmCondition, VmState
 
 
 class GuestStatus(StrEnum):
@@ -24,14 +24,14 @@ _PAUSED = frozenset({VmCondition.PAUSED, VmCondition.PAUSED_CRITICAL, VmConditio
 
 def guest_status(state: ClusterState, vm: VmState) -> GuestStatus:
     """Return the VM's status. The VMs of a lost node are down at once, although the engine has a step for each."""
-    if vm.condition in ON_A_NODE and state.node(vm.node).condition is NodeCondition.DOWN:
+    if vm.condition in ON_A_NODE and state.node(vm.node).condition is NodeStatus.DOWN:
         return GuestStatus.SHUT_DOWN if vm.is_shut_down else GuestStatus.DOWN
     return own_status(vm)
 
 
 def not_running(state: ClusterState) -> dict[str, GuestStatus]:
     """Return the status of each VM that does not serve its users, in design order."""
-    dead = {node.id for node in state.nodes if node.condition is NodeCondition.DOWN}
+    dead = {node.id for node in state.nodes if node.condition is NodeStatus.DOWN}
     running = VmCondition.RUNNING
     return {
         vm.id: guest_status(state, vm)

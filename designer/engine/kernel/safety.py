@@ -17,7 +17,7 @@ from designer.engine.kernel.state import (
     Act,
     ClusterState,
     GroupState,
-    NodeCondition,
+    NodeStatus,
     PairCondition,
     PairWrites,
     Procedure,
@@ -91,8 +91,8 @@ def a_vm_runs_once(change: StateChange) -> Iterator[tuple[str, str]]:
                 yield "a-vm-runs-once", subject
     for vm in change.vms:
         index, host = change.plan.group_index.get(vm.id), change.after.node(vm.node).condition
-        outside = host is NodeCondition.STOPPED and index is not None and change.after.quorum.settled
-        if vm.condition in ON_A_NODE and (host is NodeCondition.DOWN or outside):
+        outside = host is NodeStatus.STOPPED and index is not None and change.after.quorum.settled
+        if vm.condition in ON_A_NODE and (host is NodeStatus.DOWN or outside):
             yield "a-vm-runs-once", vm.id
         if index is not None and change.after.groups[index].owner != vm.node:
             yield "a-vm-runs-once", vm.id
@@ -162,7 +162,7 @@ def one_partition_has_quorum(change: StateChange) -> Iterator[tuple[str, str]]:
     """
     quorum = change.after.quorum
     for node in change.after.nodes:
-        if node.condition is NodeCondition.UP and node.id not in quorum.active_members and quorum.settled:
+        if node.condition is NodeStatus.UP and node.id not in quorum.active_members and quorum.settled:
             yield "one-partition-has-quorum", node.id
     if quorum is change.before.quorum:
         return

@@ -16,8 +16,8 @@ from designer.engine.kernel.machines.witness import WITNESS
 from designer.engine.kernel.state import (
     ON_A_NODE,
     FabricState,
-    NodeCondition,
     NodeState,
+    NodeStatus,
     PartState,
     Phase,
     VmCondition,
@@ -129,7 +129,7 @@ def why_not_cleared(context: EventContext, node_id: str) -> Message | None:
     name = context.plan.name(node_id)
     if node_id not in quarantined_nodes(context.state):
         return msg("{node} is not quarantined", node=name)
-    if context.state.node(node_id).condition is NodeCondition.DOWN:
+    if context.state.node(node_id).condition is NodeStatus.DOWN:
         return msg("{node} is not running", node=name)
     return None
 
@@ -139,7 +139,7 @@ def _start_nodes(context: EventContext, node_ids: frozenset[str], losses: tuple[
 
     Return whether a node is no longer held back, by prevent quorum or by its quarantine.
     """
-    were_running = frozenset(node.id for node in context.state.nodes if node.condition is not NodeCondition.DOWN)
+    were_running = frozenset(node.id for node in context.state.nodes if node.condition is not NodeStatus.DOWN)
     for node_id in sorted(node_ids):
         context.node_does(node_id, NodeTrigger.START)
     _forget_switched_off(context, node_ids)

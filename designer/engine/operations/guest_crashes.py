@@ -13,7 +13,7 @@ from designer.engine.kernel.state import (
     MOVEMENTS,
     ON_A_NODE,
     Act,
-    NodeCondition,
+    NodeStatus,
     Phase,
     Procedure,
     ProcedureKind,
@@ -44,7 +44,7 @@ def crash_guests(context: EventContext, vm_ids: tuple[str, ...]) -> None:
         if group is None:
             context.drop_guest_power(vm_id)
             continue
-        if _end_stop(context, vm_id) or context.state.node(before.node).condition is NodeCondition.ISOLATED:
+        if _end_stop(context, vm_id) or context.state.node(before.node).condition is NodeStatus.ISOLATED:
             context.crash(vm_id)  # no restart here: it was to stop anyway, or it is unmonitored
             continue
         busy = context.procedure_of(vm_id)

@@ -23,7 +23,7 @@ from designer.engine.kernel.queries import (
 from designer.engine.kernel.state import (
     ON_A_NODE,
     Act,
-    NodeCondition,
+    NodeStatus,
     Phase,
     Procedure,
     ProcedureKind,
@@ -132,7 +132,7 @@ def why_not_booted(context: EventContext, vm_id: str) -> Message | None:
     It needs only its own node, whether or not that is a cluster member.
     """
     plan, state, node = context.plan, context.state, context.state.node(context.vm(vm_id).node)
-    if node.condition is NodeCondition.DOWN:
+    if node.condition is NodeStatus.DOWN:
         return absence(plan, state, node.id)
     if node.is_stopping:
         return pause_obstacle(plan, state, node.id)

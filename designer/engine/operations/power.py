@@ -22,7 +22,7 @@ from designer.engine.kernel.queries import is_open, is_up, quarantine_obstacle, 
 from designer.engine.kernel.state import (
     ON_A_NODE,
     ClusterState,
-    NodeCondition,
+    NodeStatus,
     PartHealth,
     PartState,
     Phase,
@@ -73,9 +73,7 @@ def why_not_shut_down(plan: Plan, state: ClusterState, element_id: str) -> Messa
     if stopping := next((node for node in nodes if node.is_stopping), None):
         return msg("{node} is shutting down", node=plan.name(stopping.id))
     is_node = element_id in plan.nodes
-    is_down = (
-        nodes[0].condition is NodeCondition.DOWN if is_node else _site(state, element_id).health is PartHealth.DOWN
-    )
+    is_down = nodes[0].condition is NodeStatus.DOWN if is_node else _site(state, element_id).health is PartHealth.DOWN
     if not is_down:
         return None
     is_switched_off = (nodes[0] if is_node else _site(state, element_id)).is_switched_off
@@ -97,7 +95,7 @@ def why_not_started(plan: Plan, state: ClusterState, element_id: str) -> Message
         return None if site.id == element_id else msg("its site is switched off")
     if any(node.is_switched_off for node in nodes):
         return None
-    failed = next((node.id for node in nodes if node.condition is NodeCondition.DOWN), None)
+    failed = next((node.id for node in nodes if node.condition is NodeStatus.DOWN), None)
     if failed is None:
         return quarantine_obstacle(plan.design, state, nodes_of(plan, element_id)) or msg("it is running already")
     if silent or failed == element_id:
@@ -135,7 +133,7 @@ def _stop_vms(context: EventContext, element_id: str) -> None:
 def _node_off(context: EventContext, node_id: str) -> None:
     """Finish the shutdown of a single node by switching it off. One that has failed meanwhile needs a repair."""
     context.put_node(replace(context.state.node(node_id), is_stopping=False))
-    if context.state.node(node_id).condition is NodeCondition.DOWN:
+    if context.state.node(node_id).condition is NodeStatus.DOWN:
         words = narration.explain_failed_shutdown(context.plan.name(node_id))
         context.record(words, phase=Phase.OFFLINE, subject=node_id, before="down")
         return
@@ -145,7 +143,7 @@ def _node_off(context: EventContext, node_id: str) -> None:
 def _running_node_off(context: EventContext, node_id: str) -> None:
     """Switch a running node off. A VM that could not even shut down, such as a paused one, goes down with it."""
     plan, before, node = context.plan, contact(context), context.state.node(node_id)
-    if node.condition is NodeCondition.DOWN:
+    if node.condition is NodeStatus.DOWN:
         return
     context.node_does(node_id, NodeTrigger.CRASH)
     context.put_node(replace(context.state.node(node_id), is_switched_off=True))
@@ -157,7 +155,7 @@ def _running_node_off(context: EventContext, node_id: str) -> None:
     for vm in context.with_same_cause(lost):
         words = explain_node_crash(plan.name(vm.id), plan.name(node_id))
         context.record(words, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
-    if node.condition is NodeCondition.UP:
+    if node.condition is NodeStatus.UP:
         leave(context)
     else:
         regroup_if_needed(context, contact_changed=contact(context) != before)
@@ -248,7 +246,7 @@ def _nodes_on(context: EventContext, element_id: str) -> None:
             context.put_node(replace(node, is_switched_off=False, enabler=True))
             context.node_does(node.id, NodeTrigger.START)
             words = narration.explain_node_on(context.plan.name(node.id), is_paused=node.paused)
-            context.record(words, phase=Phase.ONLINE, subject=node.id, before=OFF, after=NodeCondition.STOPPED.value)
+            context.record(words, phase=Phase.ONLINE, subject=node.id, before=OFF, after=NodeStatus.STOPPED.value)
     regroup_if_needed(context, contact_changed=contact(context) != before)
     context.reevaluate()
 

@@ -20,7 +20,7 @@ from designer.engine.kernel.state import (
     ON_A_NODE,
     REPLICA,
     GroupState,
-    NodeCondition,
+    NodeStatus,
     Phase,
     ProcedureKind,
     VmCondition,
@@ -409,7 +409,7 @@ class ReplicaFailovers:
 
 def _can_boot(side: Side, vm: VmState) -> bool:
     plan, state, node = side.plan, side.state, side.state.node(vm.node)
-    is_up = node.condition is NodeCondition.UP or not side.counts_votes
+    is_up = node.condition is NodeStatus.UP or not side.counts_votes
     is_open = is_up and node.id in side.running_nodes and node.accepts_groups
     if not is_open or vm.condition in ON_A_NODE:
         return False

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from designer.base.grouping import group_by
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.queries import has_storage
-from designer.engine.kernel.state import CopyCondition, IsolatedCopy, NodeCondition, Phase
+from designer.engine.kernel.state import CopyCondition, IsolatedCopy, NodeStatus, Phase
 from designer.engine.narration import isolated_copies as narration
 from designer.engine.narration.isolated_copies import CopyLoss
 from designer.engine.replica.joined import JoinedRun, Side, Story
@@ -110,8 +110,8 @@ def _losses(side: Side, copies: Collection[IsolatedCopy]) -> dict[IsolatedCopy, 
     losses = {}
     for copy in copies:
         vm, condition = plan.vms[copy.vm], state.node(copy.node).condition
-        is_outside_cluster = side.counts_votes and condition is not NodeCondition.UP
-        if condition is NodeCondition.DOWN:
+        is_outside_cluster = side.counts_votes and condition is not NodeStatus.UP
+        if condition is NodeStatus.DOWN:
             losses[copy] = CopyLoss.NODE
         elif is_outside_cluster or not has_storage(plan, state, copy.vm, copy.node):
             losses[copy] = CopyLoss.DISKS

@@ -25,8 +25,8 @@ from designer.engine.kernel.state import (
     STANDBY_CLUSTER,
     ClusterState,
     Degraded,
-    NodeCondition,
     NodeState,
+    NodeStatus,
     PartState,
     Phase,
     Procedure,
@@ -81,7 +81,7 @@ class Side:
 
     @property
     def running_nodes(self) -> tuple[str, ...]:
-        return tuple(node.id for node in self.state.nodes if node.condition is not NodeCondition.DOWN)
+        return tuple(node.id for node in self.state.nodes if node.condition is not NodeStatus.DOWN)
 
     @property
     def counts_votes(self) -> bool:
@@ -389,7 +389,7 @@ class JoinedRun:
         """
         nodes = {node.id: node for side in self.sides for node in side.state.nodes}
         hosts = (key for side in self.sides if not side.counts_votes for key in side.running_nodes)
-        nodes |= {key: replace(nodes[key], condition=NodeCondition.UP) for key in hosts}
+        nodes |= {key: replace(nodes[key], condition=NodeStatus.UP) for key in hosts}
         return tuple(nodes[node.id] for node in self.design.nodes)
 
     def _procedures(self) -> Sequence[Procedure]:

@@ -24,7 +24,7 @@ from designer.engine.kernel.events import (
 )
 from designer.engine.kernel.machines.link import PartTrigger
 from designer.engine.kernel.safety import Violation
-from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, Phase, VmCondition
+from designer.engine.kernel.state import CLUSTER, ClusterState, NodeStatus, Phase, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Step
 from designer.engine.narration import replica as narration
@@ -255,7 +255,7 @@ class TwoClusters:
             return
         if host.id in run.standby.plan.nodes:
             node = run.standby.state.node(host.id)
-            is_off, runs = node.is_switched_off, node.condition is not NodeCondition.DOWN
+            is_off, runs = node.is_switched_off, node.condition is not NodeStatus.DOWN
         else:
             vm = run.standby.vm(host.id)
             is_off = vm.condition is VmCondition.OFF and vm.down_since_us is not None

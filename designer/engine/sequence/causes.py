@@ -13,7 +13,7 @@ from operator import attrgetter
 
 from designer.engine.kernel.event_queue import Priority, QueuedEvent
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
-from designer.engine.kernel.state import ClusterState, NodeCondition
+from designer.engine.kernel.state import ClusterState, NodeStatus
 from designer.model.scenario import ActionKind
 
 _RETURNS = frozenset({ActionKind.REPAIR, ActionKind.START})
@@ -78,7 +78,7 @@ class OverlappingCauses:
 
         A failure outweighs any other action. After that the order is: a store, a pair, a node, a link.
         """
-        dead_nodes = [node.condition is NodeCondition.DOWN for node in state.nodes]
+        dead_nodes = [node.condition is NodeStatus.DOWN for node in state.nodes]
         storage = _connections(state), dead_nodes, state.pairs, _stores(state)  # by rising weight, from 1
         parts = enumerate(zip(self._storage, storage, strict=False), start=1)
         weight = max((weight for weight, (old, new) in parts if old != new), default=0)

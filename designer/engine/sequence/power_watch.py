@@ -5,7 +5,7 @@ until the VMs of P1 run elsewhere. But it has lost its target, and so counts as 
 is lost as a target only when all the nodes that the action was switching have failed.
 """
 
-from designer.engine.kernel.state import ClusterState, NodeCondition
+from designer.engine.kernel.state import ClusterState, NodeStatus
 from designer.engine.kernel.timeline import Step
 from designer.engine.kernel.tracking.differences import changed_places
 
@@ -30,13 +30,13 @@ class PowerWatch:
 
     def _note_nodes(self, before: ClusterState, step: Step) -> None:
         for old, new in zip(before.nodes, step.state.nodes, strict=True):
-            is_down = new.condition is NodeCondition.DOWN
+            is_down = new.condition is NodeStatus.DOWN
             has_begun = (new.is_stopping and not old.is_stopping) or (old.is_switched_off and not new.is_switched_off)
             if has_begun and not is_down and step.action == self._action:
                 self._nodes.add(new.id)
 
             # A node that has been switched on is stopped until it joins the cluster.
-            was_on_its_way = old.is_stopping or old.condition is NodeCondition.STOPPED
+            was_on_its_way = old.is_stopping or old.condition is NodeStatus.STOPPED
             has_failed = is_down and not new.is_switched_off
             if was_on_its_way and has_failed and new.id in self._nodes:
                 self._nodes.remove(new.id)

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator
 
 from designer.base.texts import Message, msg, msg_n
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState, NodeCondition
+from designer.engine.kernel.state import ClusterState, NodeStatus
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.names import vms_text, volumes_text
 from designer.engine.status.run_status import RunStatus
@@ -94,7 +94,7 @@ def _returned_nodes(timeline: Timeline) -> set[str]:
 
 
 def _members(state: ClusterState) -> set[str]:
-    running = {node.id for node in state.nodes if node.condition is NodeCondition.UP}
+    running = {node.id for node in state.nodes if node.condition is NodeStatus.UP}
     return {node_id for quorum in state.quorums for node_id in quorum.active_members if node_id in running}
 
 

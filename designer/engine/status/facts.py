@@ -23,8 +23,8 @@ from designer.engine.kernel.state import (
     FabricCondition,
     GroupState,
     IsolatedCopy,
-    NodeCondition,
     NodeState,
+    NodeStatus,
     PairCondition,
     PairWrites,
     PartHealth,
@@ -198,7 +198,7 @@ class FactReader:
             yield from self._of_node(node)
         for cluster, quorum in zip((CLUSTER, STANDBY_CLUSTER), state.quorums, strict=False):
             # The quorum keeps dead nodes until the regroup.
-            if all(state.node(node_id).condition is not NodeCondition.UP for node_id in quorum.active_members):
+            if all(state.node(node_id).condition is not NodeStatus.UP for node_id in quorum.active_members):
                 yield StateFact(FactKind.NO_QUORUM, cluster, state.replica is not None)
             elif quorum.forced_by is not None:
                 yield StateFact(FactKind.FORCED, quorum.forced_by)
@@ -234,9 +234,9 @@ class FactReader:
             )
 
     def _of_node(self, node: NodeState) -> Iterator[StateFact]:
-        if node.condition is NodeCondition.DOWN:
+        if node.condition is NodeStatus.DOWN:
             yield _down(Loss(LossKind.NODE, node.id), is_switched_off=node.is_switched_off)
-        elif node.condition is not NodeCondition.UP:
+        elif node.condition is not NodeStatus.UP:
             yield StateFact(FactKind.OUT_OF_CLUSTER, node.id)
         yield from (_down(Loss(LossKind.NIC, f"{node.id}/{network}")) for network in node.lost_nics)
         if node.lost_drive:
@@ -300,7 +300,7 @@ def replica_backlog_mb(state: ClusterState) -> float:
 def powered_test_copies(state: ClusterState) -> list[IsolatedCopy]:
     """Return the test copies that boot or run. Those of a node that has just failed are noted only a step later."""
     powered = (copy for copy in state.test_copies if copy.condition in {CopyCondition.STARTING, CopyCondition.RUNNING})
-    return [copy for copy in powered if state.node(copy.node).condition is not NodeCondition.DOWN]
+    return [copy for copy in powered if state.node(copy.node).condition is not NodeStatus.DOWN]
 
 
 def running_test_count(state: ClusterState) -> int:
@@ -377,7 +377,7 @@ def _vm_places(before: ClusterState, after: ClusterState) -> Iterable[int]:
 
 
 def _dead_nodes(state: ClusterState) -> list[str]:
-    return [node.id for node in state.nodes if node.condition is NodeCondition.DOWN]
+    return [node.id for node in state.nodes if node.condition is NodeStatus.DOWN]
 
 
 def _pair_places(before: ClusterState, after: ClusterState) -> Iterable[int]:

@@ -14,7 +14,7 @@ from designer.engine.kernel.state import (
     CLUSTER,
     STANDBY_CLUSTER,
     ClusterState,
-    NodeCondition,
+    NodeStatus,
     PartHealth,
     ProcedureKind,
     VmCondition,
@@ -129,7 +129,7 @@ def longest_loss_us(facts: list[StateFact]) -> int | None:
 
 def whole_sites_down(design: Design, state: ClusterState) -> set[str]:
     """Return the sites that are down with all their nodes and arrays."""
-    working = {design.node(node.id).site for node in state.nodes if node.condition is not NodeCondition.DOWN}
+    working = {design.node(node.id).site for node in state.nodes if node.condition is not NodeStatus.DOWN}
     working |= {design.site_of(array.id) for array in state.arrays if array.health is PartHealth.UP}
     return {site.id for site in state.sites if site.health is PartHealth.DOWN} - working
 

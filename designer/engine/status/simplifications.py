@@ -10,7 +10,7 @@ from designer.base.units import US_PER_MIN
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.queries import can_start_on, is_open
-from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureKind, VmCondition, VmState
+from designer.engine.kernel.state import ClusterState, NodeStatus, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.status.facts import FactKind, FactReader
@@ -90,7 +90,7 @@ def _quarantines_running_vms(design: Design, step: Step) -> bool:
     """Whether the step quarantines a node that is still running, and whose VMs would otherwise have waited for it."""
     if step.kind is not StepKind.NODE_QUARANTINED or not isolation_us(design):
         return False
-    if step.state.node(step.subject).condition is NodeCondition.DOWN:
+    if step.state.node(step.subject).condition is NodeStatus.DOWN:
         return False
     return any(vm.node == step.subject and vm.condition is VmCondition.FAILED for vm in step.state.vms)
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from designer.engine.kernel.guest_status import GuestStatus, guest_status, is_running
 from designer.engine.kernel.queries import running_in_quarantine
-from designer.engine.kernel.state import ClusterState, NodeCondition
+from designer.engine.kernel.state import ClusterState, NodeStatus
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.status.facts import FactReader, ReplicaGap
 from designer.model.design import Design
@@ -51,7 +51,7 @@ def _is_aim_reached(design: Design, end: ClusterState, action: Action) -> bool:
     all_run = all(is_running(end, vm) for vm in end.vms)
     aims = {
         ActionKind.RESUME: not any(node.paused for node in nodes),
-        ActionKind.START: all(node.condition is not NodeCondition.DOWN for node in nodes)
+        ActionKind.START: all(node.condition is not NodeStatus.DOWN for node in nodes)
         and all(is_running(end, vm) for vm in vms),
         ActionKind.SHUTDOWN: all(node.is_switched_off for node in nodes) and all(vm.is_shut_down for vm in vms),
         ActionKind.DRAIN: all(node.paused for node in nodes),

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.engine.kernel.guest_status import GuestStatus
-from designer.engine.kernel.state import ClusterState, NodeCondition, Phase, VmCondition, VmData, VmState
+from designer.engine.kernel.state import ClusterState, NodeStatus, Phase, VmCondition, VmData, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.status.facts import FactKind, MoveInProgress, is_failing_over
 from designer.film.captions.episodes import Episode, Episodes
@@ -37,7 +37,7 @@ def _is_stale(episodes: Episodes, blocked: Episode) -> bool:
     """Whether the VM's reason for waiting is left over from before its node went down, and is replaced later."""
     earlier = episodes.state(blocked.first - 1).vm(blocked.subject)
     host = episodes.state(blocked.first).node(earlier.node)
-    return earlier.waits_for is not None and host.condition is NodeCondition.DOWN and blocked.end is not None
+    return earlier.waits_for is not None and host.condition is NodeStatus.DOWN and blocked.end is not None
 
 
 def _blocked(episodes: Episodes, episode: Episode, remark_step: int) -> Remark:
@@ -71,7 +71,7 @@ def _is_part_of_move(episodes: Episodes, episode: Episode, vm: VmState) -> bool:
     step = episodes.step(episode.first)
     if step.kind is StepKind.VOLUME_PAUSED:
         return True
-    is_unharmed = vm.condition not in _NO_PART_OF_A_MOVE and step.state.node(vm.node).condition is NodeCondition.UP
+    is_unharmed = vm.condition not in _NO_PART_OF_A_MOVE and step.state.node(vm.node).condition is NodeStatus.UP
     is_cut_off = episode.fact.detail is GuestStatus.UNREACHABLE
     return is_unharmed and not is_cut_off and episodes.holding(FactKind.MOVE, vm.id, episode.first) is not None
 
@@ -80,19 +80,19 @@ def _why_stopped(state: ClusterState, vm: VmState) -> Topic | None:
     if vm.data is not VmData.SOUND:
         return None  # the attack or the restore has its own caption
     host = state.node(vm.node).condition
-    if host is NodeCondition.DOWN:
+    if host is NodeStatus.DOWN:
         return Topic.DOWN_WITH_NODE
     if vm.condition is VmCondition.STOPPING:
         return Topic.SHUT_DOWN_FOR_FAILOVER if is_failing_over(state, vm.id) else Topic.SHUT_DOWN
     if vm.is_held_off:
         return None  # a failover replaces it with its replica
-    return Topic.DOWN if host is NodeCondition.UP else Topic.TURNED_OFF
+    return Topic.DOWN if host is NodeStatus.UP else Topic.TURNED_OFF
 
 
 def _why_paused(state: ClusterState, vm: VmState) -> Topic:
     if vm.condition is VmCondition.SAVING:
         return Topic.SAVED
-    return Topic.PAUSED_IN_ISOLATION if state.node(vm.node).condition is NodeCondition.ISOLATED else Topic.FROZEN
+    return Topic.PAUSED_IN_ISOLATION if state.node(vm.node).condition is NodeStatus.ISOLATED else Topic.FROZEN
 
 
 def _why_starting(episodes: Episodes, episode: Episode, vm: VmState) -> Topic:

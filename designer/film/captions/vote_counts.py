@@ -5,7 +5,7 @@ from copy import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
 from designer.engine.kernel.queries import quarantine_obstacle, seen_at
-from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, QuorumState
+from designer.engine.kernel.state import CLUSTER, ClusterState, NodeStatus, QuorumState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration.names import Names, nodes_text
@@ -35,7 +35,7 @@ def heartbeat_remark(episodes: Episodes, unheard: Episode, end: int) -> Topic | 
         is_missed = node_id in _unheard_since_us(step) and node_id not in listeners
         return Topic.HEARTBEATS_MISSED if listeners and is_missed else None
     states = (episodes.state(unheard.first), step.state)
-    has_stayed = all(state.node(node_id).condition is NodeCondition.UP for state in states)
+    has_stayed = all(state.node(node_id).condition is NodeStatus.UP for state in states)
     return Topic.HEARTBEATS_BACK if has_stayed and step.kind is StepKind.QUORUM_RETAINED else None
 
 
@@ -51,7 +51,7 @@ def _listeners(episodes: Episodes, unheard: Episode, end: int) -> list[str]:
     count = episodes.step(end).count
     strongest = () if count is None or count.strongest is None else count.strongest.nodes
     states = (episodes.state(unheard.first), episodes.state(end))
-    return [key for key in strongest if all(state.node(key).condition is NodeCondition.UP for state in states)]
+    return [key for key in strongest if all(state.node(key).condition is NodeStatus.UP for state in states)]
 
 
 def heartbeats_missed(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
@@ -91,7 +91,7 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
     if not new.active_members:
         is_attempt = step.action is not None and episodes.timeline.actions[step.action].action.kind in RECOVERIES
         before = episodes.state(index - 1)
-        has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.active_members)
+        has_run = any(before.node(node_id).condition is NodeStatus.UP for node_id in old.active_members)
         if not (old.active_members or (is_attempt and count.strongest is not None)):
             return None
         quarantine = quarantine_obstacle(design, seen_at(step.state, step.time_us), (node.id for node in cluster.nodes))
@@ -135,7 +135,7 @@ def is_joining(episodes: Episodes, index: int, count_index: int) -> bool:
 
 
 def _joined(before: ClusterState, quorum: QuorumState) -> list[str]:
-    return [node_id for node_id in quorum.active_members if before.node(node_id).condition is not NodeCondition.UP]
+    return [node_id for node_id in quorum.active_members if before.node(node_id).condition is not NodeStatus.UP]
 
 
 def _quorum_kept_caption(cluster: Design, count: Quorum, active_members: tuple[str, ...]) -> Caption:

@@ -7,7 +7,7 @@ from functools import partial
 from designer.base.texts import Message, msg, msg_n, with_full_stop, without_full_stop
 from designer.base.units import KIB_PER_MIB, US_PER_H, US_PER_MIN, US_PER_S, duration_text, memory_text
 from designer.engine.kernel.queries import quarantine_obstacle, seen_at
-from designer.engine.kernel.state import NodeCondition, PartHealth, VmCondition, Waiting
+from designer.engine.kernel.state import NodeStatus, PartHealth, VmCondition, Waiting
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.lines import ScenarioLine, had_nothing_to_move
 from designer.engine.narration.names import (
@@ -290,7 +290,7 @@ def _parts(remarks: _Remarks) -> list[Loss]:
 def _whole_sites_up(episodes: Episodes, remarks: _Remarks) -> set[str]:
     """Return the sites in which nothing is down after the last remark."""
     design, state = episodes.design, episodes.state(remarks[-1].step)
-    down = {design.node(node.id).site for node in state.nodes if node.condition is NodeCondition.DOWN}
+    down = {design.node(node.id).site for node in state.nodes if node.condition is NodeStatus.DOWN}
     down |= {design.site_of(array.id) for array in state.arrays if array.health is PartHealth.DOWN}
     return {site.id for site in design.sites} - down
 

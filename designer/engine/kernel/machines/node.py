@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 from designer.engine.kernel.machines.table import StateMachine
-from designer.engine.kernel.state import NodeCondition as Condition
+from designer.engine.kernel.state import NodeStatus as Condition
 
 
 class NodeTrigger(StrEnum):

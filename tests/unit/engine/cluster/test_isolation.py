@@ -5,7 +5,7 @@ See docs/model/timings.md; S7.
 
 import pytest
 
-from designer.engine.kernel.state import NodeCondition, VmCondition
+from designer.engine.kernel.state import NodeStatus, VmCondition
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy, Isolation
 from designer.planning.blueprint import Blueprint, build
@@ -45,7 +45,7 @@ def test_a_node_heard_again_in_time_goes_on_with_its_vms():
 
     assert (vm.node, vm.condition, vm.restarted) == ("p1", VmCondition.RUNNING, False)
     assert vm.outage_us == 80 * SECOND
-    assert timeline.end.node("p1").condition is NodeCondition.UP
+    assert timeline.end.node("p1").condition is NodeStatus.UP
 
 
 @pytest.mark.parametrize(

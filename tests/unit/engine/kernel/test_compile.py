@@ -6,7 +6,7 @@ import pytest
 
 from designer.base.errors import SimulationRefused, UnknownElement
 from designer.engine.kernel.compile import compile_design
-from designer.engine.kernel.state import FabricCondition, GroupStatus, NodeCondition, PartHealth, ResourceKind
+from designer.engine.kernel.state import FabricCondition, GroupStatus, NodeStatus, PartHealth, ResourceKind
 from designer.engine.run import run
 from designer.infrastructure.topology.down import Down
 from designer.model.array import PairState
@@ -97,7 +97,7 @@ def test_what_is_down_is_read_anew_whenever_a_part_it_is_read_from_has_changed()
     """A new part of the state that says what is down has to be named where the answer is remembered."""
     plan, state = compile_design(with_share())
     gone = {
-        "nodes": (replace(state.nodes[0], condition=NodeCondition.DOWN), *state.nodes[1:]),
+        "nodes": (replace(state.nodes[0], condition=NodeStatus.DOWN), *state.nodes[1:]),
         "arrays": (replace(state.arrays[0], health=PartHealth.DOWN), *state.arrays[1:]),
         "fabrics": (replace(state.fabrics[0], condition=FabricCondition.LOST), *state.fabrics[1:]),
         "sites": (replace(state.sites[0], health=PartHealth.DOWN), *state.sites[1:]),

@@ -12,7 +12,7 @@ from designer.engine.kernel.state import (
     Access,
     Act,
     ClusterState,
-    NodeCondition,
+    NodeStatus,
     Phase,
     Procedure,
     ProcedureKind,
@@ -44,7 +44,7 @@ def moved(node: str) -> ClusterState:
 
 
 BROKEN: dict[str, Callable[[], ClusterState]] = {
-    "a-vm-runs-once": lambda: replace(START, nodes=first(START.nodes, condition=NodeCondition.DOWN)),
+    "a-vm-runs-once": lambda: replace(START, nodes=first(START.nodes, condition=NodeStatus.DOWN)),
     "one-side-writes": lambda: replace(START, pairs=first(START.pairs, target_access=Access.READ_WRITE)),
     "acknowledged-writes-are-on-both-sides": lambda: replace(START, pairs=first(START.pairs, stale_since_us=5)),
     "one-partition-has-quorum": lambda: replace(START, quorum=replace(START.quorum, votes_held=1)),
@@ -115,7 +115,7 @@ def test_copies_that_are_called_equal_without_copying_are_noticed():
 def test_a_clustered_vm_on_a_node_that_has_left_is_noticed():
     left = replace(
         START,
-        nodes=first(START.nodes, condition=NodeCondition.STOPPED),
+        nodes=first(START.nodes, condition=NodeStatus.STOPPED),
         quorum=replace(START.quorum, active_members=("p2", "s1"), votes_held=2),
     )
     unsettled = replace(left, quorum=replace(left.quorum, settled=False))

@@ -9,7 +9,7 @@ from designer.engine.kernel import state as states
 from designer.engine.kernel.compile import compile_design
 from designer.engine.kernel.event_queue import EventQueue, Priority
 from designer.engine.kernel.events import Advance, EvaluateGroups
-from designer.engine.kernel.state import Moved, NodeCondition, Waiting
+from designer.engine.kernel.state import Moved, NodeStatus, Waiting
 from designer.engine.kernel.state_key import (
     AGES,
     NAMES_ONLY,
@@ -56,7 +56,7 @@ def test_every_field_of_the_state_decides_or_is_named_as_one_that_does_not():
 @pytest.mark.parametrize(
     "changes",
     [
-        {"nodes": (replace(START.nodes[0], condition=NodeCondition.STOPPED), *START.nodes[1:])},
+        {"nodes": (replace(START.nodes[0], condition=NodeStatus.STOPPED), *START.nodes[1:])},
         {"queue": ("vm-01",)},
         {"silent": ("link-lan",)},
         {"quorum": replace(START.quorum, partitions=(("p1", "p2"), ("s1", "s2")))},

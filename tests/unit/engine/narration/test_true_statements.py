@@ -5,7 +5,7 @@ import re
 import pytest
 
 from designer.engine.kernel.guest_status import is_powered_on
-from designer.engine.kernel.state import NodeCondition, PartHealth, VmCondition
+from designer.engine.kernel.state import NodeStatus, PartHealth, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.model.policy import FailoverPolicy
 from designer.planning.blueprint import Blueprint, WitnessPlace
@@ -39,7 +39,7 @@ def runs_a_vm(step):
 
 
 def runs_a_node(step):
-    return any(node.condition is not NodeCondition.DOWN for node in step.state.nodes)
+    return any(node.condition is not NodeStatus.DOWN for node in step.state.nodes)
 
 
 def test_no_host_continues_on_a_copy_when_all_vms_are_down():
@@ -90,7 +90,7 @@ def test_forcing_quorum_neither_verifies_nor_starts_the_other_nodes():
     timeline = played(built(Blueprint(2, 2)), "fail link:link-lan", "repair quorum:p1")
     (forcing,) = steps_of(timeline, StepKind.QUORUM_FORCED)
 
-    assert forcing.state.node("s1").condition is not NodeCondition.DOWN
+    assert forcing.state.node("s1").condition is not NodeStatus.DOWN
     assert not re.search("has verified|are started", said(forcing))
     assert str(steps_of(timeline, StepKind.QUORUM_RETAINED)[-1].text) == "Quorum regained by P1 and P2"
 

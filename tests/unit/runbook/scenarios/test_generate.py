@@ -5,7 +5,7 @@ from copy import replace
 import pytest
 
 from designer.base.errors import DesignerError
-from designer.engine.kernel.state import NodeCondition
+from designer.engine.kernel.state import NodeStatus
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import PlayedScenario, run
 from designer.infrastructure.storage.pair import REPLICATING_STATES
@@ -63,7 +63,7 @@ def assert_ends_as_designed(design: Design, generated: PlayedScenario) -> None:
     assert [pair.writable for pair in end.pairs] == [pair.writable for pair in start.pairs]
     assert all(pair.state in REPLICATING_STATES for pair in end.pairs if pair.target)
     for node in end.nodes:
-        assert (node.condition, node.paused, node.missed_us) == (NodeCondition.UP, False, ())
+        assert (node.condition, node.paused, node.missed_us) == (NodeStatus.UP, False, ())
         assert node.weight in {None, design.node(node.id).votes}
     if start.replica is not None:
         assert (end.replica.status, end.replica.behind, end.replica.unreversed) == (start.replica.status, (), ())

@@ -12,7 +12,7 @@ from designer.engine.kernel.state import (
     CLUSTER,
     ON_A_NODE,
     ClusterState,
-    NodeCondition,
+    NodeStatus,
     PartHealth,
     VmData,
 )
@@ -167,7 +167,7 @@ class StateChoices:
         return any(site.id == site_id and site.health is PartHealth.DOWN for site in self.state.sites)
 
     def _is_part_of_dead_node(self, loss: Loss) -> bool:
-        return loss.kind in _PARTS_OF_NODE and self.state.node(loss.element).condition is NodeCondition.DOWN
+        return loss.kind in _PARTS_OF_NODE and self.state.node(loss.element).condition is NodeStatus.DOWN
 
     def _equipment_kinds(self, loss: Loss) -> tuple[ActionKind, ...]:
         if self._failed.is_switched_off(loss):
@@ -226,7 +226,7 @@ class StateChoices:
         target = action.target
         nodes = [node for node in self.state.nodes if target in {node.id, self.design.node(node.id).site}]
         sites = [site for site in self.state.sites if site.id == target]
-        working = [node for node in nodes if node.condition is not NodeCondition.DOWN]
+        working = [node for node in nodes if node.condition is not NodeStatus.DOWN]
         match action.kind:
             case ActionKind.START:
                 return not any(node.is_switched_off for node in nodes) and not any(
