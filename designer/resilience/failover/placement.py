@@ -92,10 +92,9 @@ class StartQueue:
 
     def waves(self) -> Iterator[int]:
         """Yield the number of each wave, for as long as VMs wait."""
-        # Without quorum every start is manual. The waves then matter only to preemption: a VM that starts as soon as
-        # quorum is forced may have to be saved for one that follows.
-        has_several_waves = self._has_quorum or self.has_preemption
-        for wave in _WAVES if has_several_waves else (_MANUAL_START,):
+        # Without quorum too: a VM that starts as soon as quorum is forced takes its memory before one whose storage
+        # an administrator has yet to check.
+        for wave in _WAVES:
             if self._waiting:
                 yield wave
 
