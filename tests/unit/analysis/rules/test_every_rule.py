@@ -21,7 +21,7 @@ from designer.model.array import (
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import LinkProtocol, NetworkLink, NetworkRole, PortUse, SanLink
-from designer.model.node import CpuVendor, Edition, Nic
+from designer.model.node import CpuVendor, Edition, Nic, NodeCondition
 from designer.model.policy import EnablerProduct, MigrationTransport, QuorumMode, Validation
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import MemoryKind, ResourceSettings, ServiceRole, StartPriority, VmMemory, WorkloadKind
@@ -454,6 +454,15 @@ CASES: dict[str, Case] = {
         lambda: with_settings(witness(THIRD, era=Era.W2019), "heartbeat", same_subnet_threshold=19),
         lambda: witness(THIRD, era=Era.W2019),
     ),
+    "QU22": (lambda: share(is_failed=True), share),
+    "QU23": (
+        lambda: with_settings(witness(THIRD, era=Era.W2019), "heartbeat", same_subnet_threshold=61),
+        lambda: with_settings(witness(THIRD, era=Era.W2019), "heartbeat", same_subnet_threshold=60),
+    ),
+    "CL48": (lambda: node(condition=NodeCondition.DOWN), lambda: node(condition=NodeCondition.PAUSED)),
+    "CL49": (lambda: node(condition=NodeCondition.PAUSED), lambda: node(condition=NodeCondition.DOWN)),
+    "ST61": (lambda: lun(state=PairState.SUSPENDED).evolve(is_today=True), lambda: lun(state=PairState.SUSPENDED)),
+    "ST62": (lambda: lun(free_gib=0), lambda: lun(free_gib=50)),
     "QU17": (lambda: preferring(Era.W2012), lambda: preferring(Era.W2012R2)),
     "QU18": (lambda: witness(WitnessPlace.NONE, era=Era.W2012R2), lambda: preferring(Era.W2012R2)),
     "QU19": (lambda: preferring(Era.W2012R2), lambda: preferring(Era.W2016)),
