@@ -44,6 +44,7 @@ LOG_PREFIX = "log-"
 """Begins the id of a log volume that was generated, and may be removed again."""
 CAMPUS_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), CampusPool))
 STRETCH_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), StretchedPools))
+REPLICA_ON_ARRAYS_PRODUCT = next(product for product in OFFERED if type(kind_for(product)) is StorageReplica)
 Drives = tuple[int, int]
 """The number of a node's drives, and the size of each in GiB."""
 

@@ -1,16 +1,14 @@
 """Read the output of the bundled Hyper-V collector, of any version, as typed facts."""
 
+import re
 from collections.abc import Mapping
-from contextlib import suppress
 from copy import replace
 from dataclasses import dataclass, field
 from ipaddress import ip_network
 from math import isfinite
 
 from msgspec import Struct
-from pydantic import ValidationError
 
-from designer.base.frozen import Frozen
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
 from designer.base.texts import msg
@@ -72,6 +70,8 @@ class CollectedProperties(Struct, frozen=True):
 
     def number(self, name: str) -> int | None:
         value = self.properties.get(name)
+        if isinstance(value, str) and re.fullmatch(r"[0-9]{1,19}(\.[0-9]+)?", value):
+            value = float(value)
         return round(value) if isinstance(value, int | float) and abs(value) < _LARGEST and isfinite(value) else None
 
     def positive(self, name: str) -> int | None:
@@ -262,15 +262,6 @@ def subnet_of(network: CollectedProperties) -> Subnet | None:
         return ip_network(f"{network.text('Address')}/{network.text('AddressMask')}", strict=False)
     except ValueError:
         return None
-
-
-def with_readings[Part: Frozen](part: Part, **readings: object) -> Part:
-    """Return the part with these values. One that is None, or out of its field's range, leaves the field as it is."""
-    changes = {name: value for name, value in readings.items() if value is not None and value != getattr(part, name)}
-    for name, value in changes.items():
-        with suppress(ValidationError):
-            part = part.evolve(**{name: value})
-    return part
 
 
 def _cluster(document: Mapping[str, object]) -> CollectedCluster:

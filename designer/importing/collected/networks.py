@@ -11,12 +11,13 @@ from ipaddress import IPv4Interface, IPv6Interface, ip_interface
 
 from msgspec import Struct
 
-from designer.importing.collected.file import CollectedProperties, subnet_of, with_readings
+from designer.importing.collected.file import CollectedProperties, subnet_of
 from designer.importing.collected.matching import MatchedCluster
 from designer.model.addresses import Subnet
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
 from designer.model.node import Nic, Node
+from designer.model.readings import with_readings
 from designer.model.switch import Port, Teaming
 from designer.planning.replaced_parts import with_parts
 

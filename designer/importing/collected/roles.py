@@ -1,8 +1,9 @@
 """Give a design's VMs their collected cluster groups and replicas. A VM that is not clustered has no group."""
 
-from designer.importing.collected.file import RESTART_ACTIONS, CollectedProperties, with_readings
+from designer.importing.collected.file import RESTART_ACTIONS, CollectedProperties
 from designer.importing.collected.matching import MatchedCluster
 from designer.model.design import Design
+from designer.model.readings import with_readings
 from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, VirtualMachine

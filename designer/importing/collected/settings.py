@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from designer.importing.collected.file import ISOLATION, TRANSPORTS, CollectedProperties, with_readings
+from designer.importing.collected.file import ISOLATION, TRANSPORTS, CollectedProperties
 from designer.importing.collected.matching import MatchedCluster
 from designer.importing.names import short_name
 from designer.model.addresses import extract_addresses
@@ -10,6 +10,7 @@ from designer.model.design import Design
 from designer.model.entered_settings import DNS_TTL, RESILIENCY_PERIOD, with_entered
 from designer.model.node import Edition, HostSize, Node, NodeCondition, edition_in
 from designer.model.policy import MigrationSettings, QuorumMode
+from designer.model.readings import with_readings
 from designer.model.replica import ReplicaAuthentication, ReplicaSettings
 from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind

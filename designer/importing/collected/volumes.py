@@ -16,7 +16,7 @@ from math import ceil
 from msgspec import Struct
 
 from designer.base.texts import Message, msg
-from designer.importing.collected.file import REPLICATION_MODES, CollectedCluster, CollectedProperties, with_readings
+from designer.importing.collected.file import REPLICATION_MODES, CollectedCluster, CollectedProperties
 from designer.importing.collected.matching import MatchedCluster
 from designer.importing.existing_storage import with_stated_mode
 from designer.importing.names import first_few
@@ -24,7 +24,8 @@ from designer.infrastructure.storage.lookup import kind_for
 from designer.model.array import ArrayFamily, ConsistencyGroup, LunCopy, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.pool import Copies
-from designer.model.products import on_pools, product_named, unstretched_product
+from designer.model.products import on_pools, unstretched_product
+from designer.model.readings import with_readings
 from designer.model.reference import limits
 from designer.model.set_values import as_set
 from designer.model.site import SiteRole
@@ -34,10 +35,15 @@ from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.extent import node_counts
 from designer.planning.replaced_parts import with_parts
 from designer.planning.storage_choice import StorageChoice, usual_choice
-from designer.planning.storage_plans import CAMPUS_PRODUCT, LOG_PREFIX, STRETCH_PRODUCT, plan_for
+from designer.planning.storage_plans import (
+    CAMPUS_PRODUCT,
+    LOG_PREFIX,
+    REPLICA_ON_ARRAYS_PRODUCT,
+    STRETCH_PRODUCT,
+    plan_for,
+)
 from designer.planning.structure.volumes import Stores
 
-_STORAGE_REPLICA = product_named("storage-replica")
 _COPY_COUNTS: tuple[Copies, ...] = (2, 3, 4)
 _MAX_GIB, _MAX_MODEL = 1 << 30, 80
 _COPYING = ("InitialBlockCopy", "BlockCopy", "RecoveringFromLog")
@@ -77,7 +83,7 @@ def recognised_storage(collected: CollectedCluster, design: Design) -> StorageCh
     elif collected.has_pool:
         product = CAMPUS_PRODUCT if collected.campus_racks else STRETCH_PRODUCT
     elif collected.has_storage_replica:
-        product = _STORAGE_REPLICA
+        product = REPLICA_ON_ARRAYS_PRODUCT
     else:
         return None
     counts = node_counts(design)
