@@ -17,5 +17,8 @@ Where a hand-made list can be read in two ways, the reader adds a ``Question`` (
 those without whose answer no draft is made. ``remembered`` applies the answers to a newer file,
 and ``reimport`` keeps the ids of its hosts and VMs.
 
+The collector's file is read by ``collector_file``, and ``collected`` puts its settings, volumes and networks into the
+design.
+
 ``price_list`` reads the firm's price list, and the answer to a request for quotation, with the same ``parsing``.
 """

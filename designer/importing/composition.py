@@ -9,12 +9,12 @@ from copy import replace
 from math import ceil
 
 from designer.base.texts import Message, msg
-from designer.importing.collected.file import CollectedCluster
 from designer.importing.collected.matching import match
 from designer.importing.collected.networks import with_collected_networks
 from designer.importing.collected.roles import with_collected_roles
 from designer.importing.collected.settings import with_collected_settings
 from designer.importing.collected.volumes import recognised_storage, with_collected_volumes
+from designer.importing.collector_file import CollectedCluster
 from designer.importing.current_state import record_of, summarise
 from designer.importing.draft import ASSUMED_ERA, Draft, ImportOptions
 from designer.importing.existing_storage import (
@@ -39,10 +39,10 @@ from designer.model.addresses import extract_addresses
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import MOST_NODE_MIB, HostSize, Nic, Node
+from designer.model.products import generic_product
 from designer.model.project_data.last_import import ImportAnswers
 from designer.model.set_values import as_set, automatic_values, with_automatic, with_set
 from designer.model.site import SiteRole
-from designer.model.storage.catalogue import UNKNOWN_STORAGE
 from designer.model.value_kind import ValueKind
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -159,7 +159,8 @@ def _as_collected(estate: Inventory, collected: CollectedCluster, options: Impor
     matched = match(collected, estate, lines, hides_names=options.pseudonyms)
     design = with_located_share(with_unstated_witness_marked(design, estate.cluster), estate, lines)
     design = with_collected_roles(with_collected_settings(design, matched), matched)
-    design, assumed_volumes = with_collected_volumes(design, matched, storage.product if storage else UNKNOWN_STORAGE)
+    product = storage.product if storage else generic_product(design.cluster.generic_arrays)
+    design, assumed_volumes = with_collected_volumes(design, matched, product)
     design = with_collected_networks(design, matched)
     design = with_collected_preference(design, estate.cluster, mapping)
     design = with_kept_votes(design.evolve(layout=arrange(design)))

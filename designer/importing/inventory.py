@@ -10,7 +10,7 @@ from enum import StrEnum
 from msgspec import Struct
 
 from designer.base.texts import Message
-from designer.importing.collected.file import CollectedCluster
+from designer.importing.collector_file import CollectedCluster
 from designer.importing.questions import Question
 from designer.model.array import ReplicationMode
 from designer.model.era import Era

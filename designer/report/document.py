@@ -43,7 +43,7 @@ lazy from designer.report.slides.wording import SlideWording
 lazy from designer.runbook.steps import Runbook
 
 if TYPE_CHECKING:  # the dataclass would load a lazy import
-    from designer.importing.collected.file import CollectedCluster
+    from designer.importing.collector_file import CollectedCluster
 
 Progress = Callable[[float], None]
 DocumentKind = Literal["pdf", "docx", "xlsx"]

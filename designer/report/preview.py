@@ -38,7 +38,7 @@ from designer.report.wording.differences import differs_only_in_passages, differ
 from designer.report.wording.states import PassageState
 
 if TYPE_CHECKING:
-    from designer.importing.collected.file import CollectedCluster
+    from designer.importing.collector_file import CollectedCluster
 
 
 class Preview(Struct, frozen=True):

@@ -10,7 +10,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.support.new_elements import ElementKind
 from designer.importing.as_built.checks import Check
 from designer.importing.as_built.comparison import compare
-from designer.importing.collected.file import read_collected
+from designer.importing.collector_file import read_collected
 from designer.importing.draft import ImportOptions
 from designer.importing.formats import read
 from designer.importing.parsing.contents import Contents

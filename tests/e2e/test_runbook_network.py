@@ -7,7 +7,7 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.importing.as_built.comparison import compare
-from designer.importing.collected.file import read_collected
+from designer.importing.collector_file import read_collected
 from designer.importing.draft import ImportOptions
 from designer.importing.formats import read
 from designer.importing.parsing.contents import Contents

@@ -9,7 +9,7 @@ from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetProperty
 from designer.editing.requirements.commands import SetFact
-from designer.importing.collected.file import CollectedCluster, read_collected
+from designer.importing.collector_file import CollectedCluster, read_collected
 from designer.importing.parsing.contents import Contents
 from designer.model.array import ReplicationTechnology
 from designer.model.link import SanProtocol

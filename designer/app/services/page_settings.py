@@ -18,7 +18,7 @@ from PySide6.QtWidgets import QAbstractButton, QLineEdit, QStackedWidget, QTabBa
 if TYPE_CHECKING:
     from designer.app.services.saved_view import SavedView
     from designer.base.texts import Language
-    from designer.importing.collected.file import CollectedCluster
+    from designer.importing.collector_file import CollectedCluster
     from designer.model.view import View
     from designer.report.profile import Profile
 

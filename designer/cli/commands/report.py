@@ -20,7 +20,7 @@ from designer.report.chapter import Chapter
 from designer.report.document import REPORT_KINDS, ReportKind, report
 from designer.report.office.template_files import read_office_template
 from designer.report.profile import Profile
-lazy from designer.importing.collected.file import CollectedCluster
+lazy from designer.importing.collector_file import CollectedCluster
 lazy from designer.report.collected import read_collected
 
 _WORD_TEMPLATES = (".docx", ".dotx", ".docm", ".dotm")

@@ -6,7 +6,7 @@ from designer.base.texts import msg
 from designer.importing.as_built.checks import Check, CheckTopic, ElementChecker
 from designer.importing.as_built.host_checks import host_checks
 from designer.importing.as_built.workload_checks import workload_checks
-from designer.importing.collected.file import (
+from designer.importing.collector_file import (
     ISOLATION,
     REPLICATION_MODES,
     TRANSPORTS,

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from designer.base.texts import msg
 from designer.base.units import percent_text, rate_text
 from designer.importing.as_built.checks import Check, CheckTopic, ElementChecker, Text
-from designer.importing.collected.file import CollectedCluster, CollectedProperties
+from designer.importing.collector_file import CollectedCluster, CollectedProperties
 from designer.importing.names import short_name
 from designer.model.design import Design
 from designer.model.node import Node

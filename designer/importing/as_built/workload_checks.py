@@ -7,7 +7,7 @@ from designer.base.texts import msg
 from designer.base.units import memory_text, percent_text
 from designer.importing.as_built.checks import Check, CheckTopic, ElementChecker, Text
 from designer.importing.as_built.host_checks import show_vlan
-from designer.importing.collected.file import PRIORITIES, RESTART_ACTIONS, CollectedCluster, CollectedProperties
+from designer.importing.collector_file import PRIORITIES, RESTART_ACTIONS, CollectedCluster, CollectedProperties
 from designer.importing.names import short_name
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice

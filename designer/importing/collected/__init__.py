@@ -1,8 +1,6 @@
-"""The file of the bundled collector, ``resources/collectors/hyper-v.ps1``, and the design that it describes.
+"""Complete an imported design with all that the collector has read about the cluster.
 
-``file`` is the one reader, for the import and for the as-built comparison. ``hosts_and_vms`` lists what it has read as
-an ``Inventory``, like any other source, and ``gaps`` words what is missing from it.
-
-A list of hosts ends there, and the rest of its design is assumed. A collected cluster says much more, so its design
-then takes the collected ``volumes``, ``networks``, ``roles`` and ``settings``.
+A list of hosts gives nodes and VMs, and the rest of its design is assumed. The collector's file says much more, so its
+design then takes the collected ``settings``, ``roles``, ``volumes`` and ``networks``. ``matching`` finds the design's
+node or VM for each one in the file.
 """

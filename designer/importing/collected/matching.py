@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from designer.importing.collected.file import CollectedCluster, CollectedProperties
+from designer.importing.collector_file import CollectedCluster, CollectedProperties
 from designer.importing.draft import Line
 from designer.importing.inventory import Inventory, Subject
 from designer.importing.names import sanitize_name, short_name

@@ -11,8 +11,8 @@ from ipaddress import IPv4Interface, IPv6Interface, ip_interface
 
 from msgspec import Struct
 
-from designer.importing.collected.file import CollectedProperties, subnet_of
 from designer.importing.collected.matching import MatchedCluster
+from designer.importing.collector_file import CollectedProperties, subnet_of
 from designer.model.addresses import Subnet
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole

@@ -1,7 +1,7 @@
 """Give a design's VMs their collected cluster groups and replicas. A VM that is not clustered has no group."""
 
-from designer.importing.collected.file import RESTART_ACTIONS, CollectedProperties
 from designer.importing.collected.matching import MatchedCluster
+from designer.importing.collector_file import RESTART_ACTIONS, CollectedProperties
 from designer.model.design import Design
 from designer.model.readings import with_readings
 from designer.model.set_values import as_set

@@ -2,8 +2,8 @@
 
 from collections import Counter
 
-from designer.importing.collected.file import ISOLATION, TRANSPORTS, CollectedProperties
 from designer.importing.collected.matching import MatchedCluster
+from designer.importing.collector_file import ISOLATION, TRANSPORTS, CollectedProperties
 from designer.importing.names import short_name
 from designer.model.addresses import extract_addresses
 from designer.model.design import Design

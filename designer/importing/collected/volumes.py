@@ -16,8 +16,8 @@ from math import ceil
 from msgspec import Struct
 
 from designer.base.texts import Message, msg
-from designer.importing.collected.file import REPLICATION_MODES, CollectedCluster, CollectedProperties
 from designer.importing.collected.matching import MatchedCluster
+from designer.importing.collector_file import REPLICATION_MODES, CollectedCluster, CollectedProperties
 from designer.importing.existing_storage import with_stated_mode
 from designer.importing.names import first_few
 from designer.infrastructure.storage.lookup import kind_for

@@ -7,14 +7,14 @@ hosts and the cluster is then understood as if the collector had read it.
 from collections.abc import Iterable, Iterator
 from enum import Enum, auto
 
-from designer.importing.collected.file import CollectedCluster, CollectedProperties, is_collected, read_collected
-from designer.importing.collected.hosts_and_vms import facts_of, hosts_in, inventory_of, with_group_settings
+from designer.importing.collector_file import CollectedCluster, CollectedProperties, is_collected, read_collected
 from designer.importing.inventory import Inventory, Origin
 from designer.importing.names import short_name
 from designer.importing.parsing import errors
 from designer.importing.parsing.contents import Contents
 from designer.importing.parsing.table import InventoryRow
 from designer.importing.parsing.text_lists import Listing, records
+from designer.importing.readers.collector import facts_of, hosts_in, inventory_of, with_group_settings
 from designer.importing.readers.list_columns import tables_in
 from designer.importing.readers.plain_lists import PlainList
 from designer.importing.readers.vm_lists import GUEST_NAMES, SIZES, collect_vms

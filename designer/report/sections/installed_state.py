@@ -7,7 +7,7 @@ from designer.base.grouping import group_by, multimap
 from designer.base.texts import Message, as_message, msg, msg_n
 from designer.importing.as_built.checks import Check, CheckTopic
 from designer.importing.as_built.comparison import compare
-from designer.importing.collected.file import CollectedCluster, CollectedProperties
+from designer.importing.collector_file import CollectedCluster, CollectedProperties
 from designer.importing.names import short_name
 from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design

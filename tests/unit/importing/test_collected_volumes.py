@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from designer.importing.collected.hosts_and_vms import installed_mib
 from designer.importing.draft import ImportOptions
 from designer.importing.formats import read
 from designer.importing.parsing.contents import Contents
+from designer.importing.readers.collector import installed_mib
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.unknowns import Unknown, has_unknown_failover, unknowns_of

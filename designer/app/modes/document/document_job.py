@@ -17,7 +17,7 @@ from designer.report.office.template_files import read_office_template
 from designer.report.profile import Profile
 lazy from designer.assessment.assess import Assessment
 lazy from designer.comparison.recommend import architects_choice
-lazy from designer.importing.collected.file import CollectedCluster
+lazy from designer.importing.collector_file import CollectedCluster
 lazy from designer.report.document import DocumentKind, report
 lazy from designer.report.handover.deliverable_file import write_deliverable
 lazy from designer.report.preview import Previewer

@@ -6,7 +6,7 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.importing.as_built.host_checks import host_checks
-from designer.importing.collected.file import read_collected
+from designer.importing.collector_file import read_collected
 from designer.importing.parsing.contents import Contents
 from designer.model.design import Design
 from designer.model.era import Era

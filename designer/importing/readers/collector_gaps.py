@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
-from designer.importing.collected.file import CollectedCluster
+from designer.importing.collector_file import CollectedCluster
 from designer.importing.inventory import Host
 from designer.importing.names import first_few, sanitize_name
 

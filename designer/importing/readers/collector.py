@@ -3,13 +3,13 @@
 from copy import replace
 
 from designer.base.texts import msg
-from designer.importing.collected.file import PRIORITIES, CollectedCluster, CollectedProperties
-from designer.importing.collected.gaps import missing_vms, warnings_about
+from designer.importing.collector_file import PRIORITIES, CollectedCluster, CollectedProperties
 from designer.importing.devices import networks_of
 from designer.importing.inventory import ClusterFacts, Host, Inventory, Machine, Origin, Skipped, Subject
 from designer.importing.names import short_name
 from designer.importing.parsing.power_states import Power, power_of
 from designer.importing.processors import cpu_vendor_of, era_of
+from designer.importing.readers.collector_gaps import missing_vms, warnings_about
 from designer.importing.readers.repeats import ReplicaRole, replica_role
 from designer.model.policy import QuorumMode
 from designer.model.project_data.estate import HYPER_V

@@ -1,4 +1,7 @@
-"""Read the output of the bundled Hyper-V collector, of any version, as typed facts."""
+"""Read the output of the bundled Hyper-V collector, of any version, as typed facts.
+
+This is the one reader of that file. The import and the as-built comparison both use it.
+"""
 
 import re
 from collections.abc import Mapping
