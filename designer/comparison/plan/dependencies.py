@@ -6,13 +6,14 @@ rule here, since the model refuses such a design.
 
 from collections.abc import Sequence
 
-from designer.comparison.plan.tasks import Stage, Task
+from designer.comparison.plan.tasks import PlanTask, WorkStage
 from designer.comparison.plan.work import Work
 from designer.costs.bom_item import BomItem
 from designer.costs.parts import MEDIATOR, parts_of
 from designer.costs.specifications import product_word
 from designer.editing.hardware.measures import circuit_links
-from designer.model.array import LunPair, ReplicationTechnology
+from designer.infrastructure.storage.lookup import kind_of
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.witness import WitnessKind
@@ -50,7 +51,7 @@ def buys(work: Work, ids: Sequence[str], part: BomItem) -> bool:
     return work in _BUYING and not set(part.subjects).isdisjoint(ids)
 
 
-def other_parts(design: Design, tasks: Sequence[Task]) -> list[BomItem]:
+def other_parts(design: Design, tasks: Sequence[PlanTask]) -> list[BomItem]:
     """Return the parts of the bill that no task installs, such as licences."""
     buyers = [(task.work, task.ids) for task in tasks]
     return [part for part in parts_of(design) if not any(buys(work, ids, part) for work, ids in buyers)]
@@ -62,7 +63,7 @@ def replaced_circuits(design: Design) -> set[str]:
     return owned.intersection(key for part in parts_of(design) for key in part.subjects)
 
 
-def with_dependencies(today: Design, design: Design, tasks: Sequence[Task]) -> list[Task]:
+def with_dependencies(today: Design, design: Design, tasks: Sequence[PlanTask]) -> list[PlanTask]:
     """Note on each task what it waits for. Return them, with one more that orders the other parts, if there are any."""
     # A storage account or a file share for the witness is set up in minutes, and nothing is delivered for it.
     delivered = [part for part in parts_of(design) if product_word(part.kind) != "witness"]
@@ -77,7 +78,7 @@ def with_dependencies(today: Design, design: Design, tasks: Sequence[Task]) -> l
             task.needs_delivery |= not leaving.isdisjoint(_sources(today, task))
 
     ordered = other_parts(design, tasks)
-    orders = [Task(Work.ORDER, (Stage(()),), Work.ORDER, needs_delivery=True)] if ordered else []
+    orders = [PlanTask(Work.ORDER, (WorkStage(()),), Work.ORDER, needs_delivery=True)] if ordered else []
     orders_for_storage = any(not part.kind.startswith("licence/Windows") for part in ordered)
     all_tasks = [*orders, *tasks]
     for task in tasks:
@@ -92,17 +93,17 @@ def with_dependencies(today: Design, design: Design, tasks: Sequence[Task]) -> l
     return all_tasks
 
 
-def _needs_new_windows(today: Design, design: Design, task: Task) -> bool:
+def _needs_new_windows(today: Design, design: Design, task: PlanTask) -> bool:
     if not today.nodes:
         return False
     version = cluster_facts(today)
     if task.work is Work.WITNESS:
         return design.witness is not None and design.witness.kind is WitnessKind.CLOUD and not version.cloud_witness
-    by_windows = any(lun.technology is ReplicationTechnology.STORAGE_REPLICA for lun in _volumes(design, task))
+    by_windows = any(kind_of(design, lun).replicates_by_nodes for lun in _volumes(design, task))
     return task.work in _FILLING_STORAGE and by_windows and not version.storage_replica
 
 
-def _enables(other: Task, task: Task, today: Design, design: Design) -> bool:
+def _enables(other: PlanTask, task: PlanTask, today: Design, design: Design) -> bool:
     """Whether the ``other`` task gives this one the space, the bandwidth or the empty server that it needs."""
     if other.rank is Work.REDUCTION:
         return False
@@ -121,12 +122,12 @@ def _enables(other: Task, task: Task, today: Design, design: Design) -> bool:
     return adds_drives and any(pool.id in stores for pool in design.pools)
 
 
-def _sources(today: Design, task: Task) -> set[str]:
+def _sources(today: Design, task: PlanTask) -> set[str]:
     """Return the servers from which the task moves VMs."""
     if task.work not in _MOVING_VMS:
         return set()
     return {today.vm(edit.element).node for edit in task.edits if edit.path == ("node",)}
 
 
-def _volumes(design: Design, task: Task) -> list[LunPair]:
+def _volumes(design: Design, task: PlanTask) -> list[LunPair]:
     return [element for element in map(design.find, task.ids) if isinstance(element, LunPair)]

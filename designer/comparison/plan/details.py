@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, msg_in, with_aside, with_label, wi
 from designer.base.units import gib_text
 from designer.comparison.diff.change_texts import altered_texts
 from designer.comparison.diff.difference import Altered, Difference, difference
-from designer.comparison.plan.tasks import Task
+from designer.comparison.plan.tasks import PlanTask
 from designer.comparison.plan.work import Work
 from designer.costs.bom_item import BomItem
 from designer.costs.parts import parts_of
@@ -43,7 +43,7 @@ _Connection = tuple[Message | str, str]
 """A device's port or link, and the id of the device at the other end."""
 
 
-def details_of(task: Task, before: Design, after: Design, final: Design) -> tuple[Message, ...]:
+def details_of(task: PlanTask, before: Design, after: Design, final: Design) -> tuple[Message, ...]:
     """Describe the task. The bill of the ``final`` design names what is installed."""
     if task.work in _TITLE_SAYS_ALL:
         return ()
@@ -88,7 +88,7 @@ def _is_shown(change: Altered) -> bool:
     return change.path not in _SHOWN_BY_CABLES
 
 
-def _installed(task: Task, before: Design, final: Design) -> Iterator[Message]:
+def _installed(task: PlanTask, before: Design, final: Design) -> Iterator[Message]:
     """Yield the parts of the bill that are new elements, or that replace an element."""
     new_ids = {edit.element for edit in task.edits if before.find(edit.element) is None or edit.path == ("owned",)}
     for part in parts_of(final):
@@ -96,7 +96,7 @@ def _installed(task: Task, before: Design, final: Design) -> Iterator[Message]:
             yield with_label(names_of(final, own), part.title)
 
 
-def _moves(task: Task, before: Design, after: Design) -> Iterator[Message]:
+def _moves(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
     vms = [vm for vm in map(after.find, task.ids) if isinstance(vm, VirtualMachine)]
     to_other_disks = [vm for vm in vms if vm.luns != before.vm(vm.id).luns and vm.luns]
     for lun_ids, alike in group_by(to_other_disks, lambda vm: vm.luns).items():
@@ -107,8 +107,10 @@ def _moves(task: Task, before: Design, after: Design) -> Iterator[Message]:
         yield msg("To {node}: {names}", node=after.name_of(node_id), names=names_of(after, [vm.id for vm in alike]))
 
 
-def _new_copies(task: Task, before: Design, after: Design) -> Iterator[Message]:
+def _new_copies(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
     """Yield what to create on each array or pool."""
+    if any(isinstance(lun, LunPair) and lun.r2 is not None for lun in map(before.find, task.ids)):
+        yield msg("The present replication is removed first, so there is no second copy until the new one is complete")
     created: dict[str, list[Message]] = {}
     for lun in map(after.find, task.ids):
         if not isinstance(lun, LunPair):

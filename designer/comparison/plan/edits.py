@@ -14,7 +14,7 @@ from designer.model.witness import Witness
 _COLLECTION_BY_TYPE = {model: name for name, model in COLLECTION_TYPES.items()}
 
 
-class Edit(Struct, frozen=True):
+class PlanEdit(Struct, frozen=True):
     """A new value for the field at ``path`` of an element, or of the cluster.
 
     With an empty path, the value is an element to add, or None to remove the element.
@@ -30,7 +30,7 @@ def without_drawing(design: Design) -> Design:
     return design.evolve(layout=Layout(), **dict.fromkeys(ANNOTATIONS, ()))
 
 
-def applied(design: Design, edits: Iterable[Edit]) -> Design:
+def applied(design: Design, edits: Iterable[PlanEdit]) -> Design:
     """Return the design after all these edits. Raises as the model does if the result is not a valid design."""
     edits_by_id = group_by(edits, lambda edit: edit.element)
     changes: dict[str, object] = {}
@@ -56,7 +56,7 @@ def applied(design: Design, edits: Iterable[Edit]) -> Design:
     return design.evolve(**changes)
 
 
-def _element_after(old: Frozen | None, edits: Sequence[Edit]) -> Frozen | None:
+def _element_after(old: Frozen | None, edits: Sequence[PlanEdit]) -> Frozen | None:
     for edit in edits:
         if not edit.path:
             return edit.value if isinstance(edit.value, Frozen) else None
@@ -65,7 +65,7 @@ def _element_after(old: Frozen | None, edits: Sequence[Edit]) -> Frozen | None:
     return _edited(old, edits)
 
 
-def _edited(model: Frozen, edits: Sequence[Edit], depth: int = 0) -> Frozen:
+def _edited(model: Frozen, edits: Sequence[PlanEdit], depth: int = 0) -> Frozen:
     changes = {}
     for name, of_field in group_by(edits, lambda edit: edit.path[depth]).items():
         is_whole_field = len(of_field[-1].path) == depth + 1

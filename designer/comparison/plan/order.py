@@ -9,12 +9,11 @@ most urgent of them taken, and it then carries its outage.
 from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
-from pydantic import ValidationError
 
 from designer.base.errors import IntegrityBroken
-from designer.comparison.plan.edits import Edit, applied
-from designer.comparison.plan.outages import Outage, outage_in, outage_of_drain, restarts_of
-from designer.comparison.plan.tasks import Stage, Task
+from designer.comparison.plan.edits import PlanEdit, applied
+from designer.comparison.plan.outages import StepOutage, outage_in, outage_of_drain, restarts_of
+from designer.comparison.plan.tasks import PlanTask, WorkStage
 from designer.comparison.plan.work import Work
 from designer.model.design import Design
 from designer.resilience.cluster.condition import at_start
@@ -25,14 +24,14 @@ _MOVING_VMS = frozenset({Work.MOVE_VMS, Work.SPREAD_VMS})
 class DoneTask(Struct, frozen=True):
     """A task with the cluster before and after it, and what it stops."""
 
-    task: Task
+    task: PlanTask
     before: Design
     after: Design
-    outage: Outage
+    outage: StepOutage
     is_after_delivery: bool
 
 
-def in_safe_order(today: Design, tasks: Sequence[Task], facts: Sequence[Edit]) -> list[DoneTask]:
+def in_safe_order(today: Design, tasks: Sequence[PlanTask], facts: Sequence[PlanEdit]) -> list[DoneTask]:
     """Carry all tasks out. The ``facts`` are needed only if no order of the tasks gives valid designs."""
     by_urgency = _carried_out(today, tasks, facts, frozenset())
     if not _outage_count(by_urgency):
@@ -46,12 +45,14 @@ def _outage_count(done: Sequence[DoneTask]) -> int:
     return sum(result.outage.is_avoidable for result in done)
 
 
-def _carried_out(today: Design, tasks: Sequence[Task], facts: Sequence[Edit], late: frozenset[Work]) -> list[DoneTask]:
+def _carried_out(
+    today: Design, tasks: Sequence[PlanTask], facts: Sequence[PlanEdit], late: frozenset[Work]
+) -> list[DoneTask]:
     """Work of the ``late`` kinds, and all that takes room or protection away, is put off even if it costs nothing."""
     off_today = at_start(today).idle
     pending, state, is_delivered = list(tasks), today, False
 
-    def position(task: Task) -> tuple[bool, bool, Work]:
+    def position(task: PlanTask) -> tuple[bool, bool, Work]:
         is_late = task.work in late or task.rank >= Work.VM_HARDWARE
         return is_late, task.needs_delivery and not is_delivered, task.rank
 
@@ -67,7 +68,7 @@ def _carried_out(today: Design, tasks: Sequence[Task], facts: Sequence[Edit], la
     return done
 
 
-_Attempt = tuple[DoneTask, Sequence[Task]]
+_Attempt = tuple[DoneTask, Sequence[PlanTask]]
 """The result of an attempt, and the pending tasks that it finishes."""
 
 
@@ -82,7 +83,7 @@ def _first_safe(attempts: Iterator[_Attempt]) -> _Attempt | None:
 
 
 def _attempts(
-    state: Design, pending: Sequence[Task], off_today: frozenset[str], *, is_delivered: bool
+    state: Design, pending: Sequence[PlanTask], off_today: frozenset[str], *, is_delivered: bool
 ) -> Iterator[_Attempt]:
     ready = [task for task in pending if not any(other in pending for other in task.waits_for)]
     for task in ready:
@@ -96,14 +97,14 @@ def _attempts(
         yield result, moves
 
 
-def _attempt(state: Design, task: Task, off_today: frozenset[str], *, is_delivered: bool) -> DoneTask | None:
+def _attempt(state: Design, task: PlanTask, off_today: frozenset[str], *, is_delivered: bool) -> DoneTask | None:
     """Carry the task out; None if that gives no valid design yet."""
-    after, outage = state, Outage()
+    after, outage = state, StepOutage()
     for stage in task.stages:
         before = after
         try:
             after = applied(before, stage.edits)
-        except IntegrityBroken, ValidationError:
+        except IntegrityBroken, ValueError:  # the model refuses a reference or a value
             return None
         if stage.drained is not None:
             outage |= outage_of_drain(before, stage.drained)
@@ -113,7 +114,12 @@ def _attempt(state: Design, task: Task, off_today: frozenset[str], *, is_deliver
 
 
 def _all_at_once(
-    state: Design, pending: Sequence[Task], facts: Sequence[Edit], off_today: frozenset[str], *, is_delivered: bool
+    state: Design,
+    pending: Sequence[PlanTask],
+    facts: Sequence[PlanEdit],
+    off_today: frozenset[str],
+    *,
+    is_delivered: bool,
 ) -> _Attempt:
     """Join the tasks that all wait for each other into one, which stops the cluster."""
     task = _joined(Work.REBUILD, sorted(pending, key=lambda task: task.work), facts)
@@ -122,6 +128,6 @@ def _all_at_once(
     return DoneTask(task, state, after, outage, is_delivered or task.needs_delivery), tuple(pending)
 
 
-def _joined(work: Work, tasks: Sequence[Task], facts: Sequence[Edit] = ()) -> Task:
+def _joined(work: Work, tasks: Sequence[PlanTask], facts: Sequence[PlanEdit] = ()) -> PlanTask:
     edits = (*(edit for task in tasks for edit in task.edits), *facts)
-    return Task(work, (Stage(edits),), work, any(task.needs_delivery for task in tasks))
+    return PlanTask(work, (WorkStage(edits),), work, any(task.needs_delivery for task in tasks))

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from msgspec import Struct
 
 from designer.analysis.figures.migration_estimate import moves_of
-from designer.comparison.plan.tasks import Task
+from designer.comparison.plan.tasks import PlanTask
 from designer.comparison.plan.work import Work
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import each_cluster, has_only_single_hosts, voting_clusters
@@ -28,7 +28,7 @@ from designer.resilience.failover.placement import choose_option
 from designer.resilience.network.migration_path import path_between
 
 
-class Outage(Struct, frozen=True):
+class StepOutage(Struct, frozen=True):
     """What stops. The ``homeless`` VMs have no server to run on, and the work itself needs the ``restarted`` off.
 
     ``has_other_cpus`` means that a server could not take the homeless VMs because of its CPU.
@@ -42,10 +42,12 @@ class Outage(Struct, frozen=True):
     def __bool__(self) -> bool:
         return self.is_avoidable or bool(self.restarted)
 
-    def __or__(self, other: Outage) -> Outage:
+    def __or__(self, other: StepOutage) -> StepOutage:
         loses_quorum = self.loses_quorum or other.loses_quorum
         has_other_cpus = self.has_other_cpus or other.has_other_cpus
-        return Outage(loses_quorum, self.homeless | other.homeless, self.restarted | other.restarted, has_other_cpus)
+        return StepOutage(
+            loses_quorum, self.homeless | other.homeless, self.restarted | other.restarted, has_other_cpus
+        )
 
     @property
     def is_avoidable(self) -> bool:
@@ -53,25 +55,25 @@ class Outage(Struct, frozen=True):
         return self.loses_quorum or bool(self.homeless)
 
 
-def outage_in(state: Design, off_today: frozenset[str]) -> Outage:
+def outage_in(state: Design, off_today: frozenset[str]) -> StepOutage:
     """Return what does not run in this state of the cluster, apart from the VMs that cannot run today either."""
     clusters = () if has_only_single_hosts(state) else voting_clusters(state)
     loses_quorum = not all(initial_quorum(cluster).winners for cluster in clusters)
-    return Outage(loses_quorum, at_start(state).idle - off_today)
+    return StepOutage(loses_quorum, at_start(state).idle - off_today)
 
 
-def outage_of_drain(state: Design, node_id: str) -> Outage:
+def outage_of_drain(state: Design, node_id: str) -> StepOutage:
     """Return what stops while the server is drained and switched off."""
     cluster = next(cluster for cluster in each_cluster(state) if node_id in cluster.node_ids)
     if cluster.node(node_id).condition is NodeCondition.DOWN:
-        return Outage()
+        return StepOutage()
     loses_quorum = len(cluster.nodes) > 1 and not _keeps_quorum_without(cluster, node_id)
     homeless = _unable_to_leave(cluster, node_id).intersection(vm.id for vm in state.vms)
     has_other_cpus = bool(homeless) and not all(_fits_cpu(cluster.node(node_id), node) for node in cluster.nodes)
-    return Outage(loses_quorum, homeless, has_other_cpus=has_other_cpus)
+    return StepOutage(loses_quorum, homeless, has_other_cpus=has_other_cpus)
 
 
-def restarts_of(task: Task, before: Design, after: Design) -> Outage:
+def restarts_of(task: PlanTask, before: Design, after: Design) -> StepOutage:
     """Return the VMs that the work itself needs to be shut down, in any order of the plan."""
     vms: Iterable[VirtualMachine] = ()
     changed = [vm for vm in map(before.find, task.ids) if isinstance(vm, VirtualMachine)]
@@ -88,7 +90,7 @@ def restarts_of(task: Task, before: Design, after: Design) -> Outage:
             vms = [
                 vm for vm in changed if not _can_migrate(after, after.node(vm.node), after.node(after.vm(vm.id).node))
             ]
-    return Outage(restarted=frozenset(vm.id for vm in vms))
+    return StepOutage(restarted=frozenset(vm.id for vm in vms))
 
 
 def _keeps_quorum_without(cluster: Design, node_id: str) -> bool:

@@ -12,10 +12,10 @@ from designer.base.texts import Message, msg
 from designer.comparison.plan import wording
 from designer.comparison.plan.dependencies import buys, other_parts, with_dependencies
 from designer.comparison.plan.details import details_of, item_text, proof_details
-from designer.comparison.plan.edits import Edit, without_drawing
+from designer.comparison.plan.edits import PlanEdit, without_drawing
 from designer.comparison.plan.order import DoneTask, in_safe_order
-from designer.comparison.plan.outages import Outage
-from designer.comparison.plan.tasks import Stage, Task, tasks_between
+from designer.comparison.plan.outages import StepOutage
+from designer.comparison.plan.tasks import PlanTask, WorkStage, tasks_between
 from designer.comparison.plan.work import Work
 from designer.costs.pricing import PartCost
 from designer.model.design import Design
@@ -47,10 +47,10 @@ class PlanStep(Struct, frozen=True):
 
     work: Work
     group: StepGroup
-    stages: tuple[Stage, ...]
+    stages: tuple[WorkStage, ...]
     before: Design
     after: Design
-    outage: Outage
+    outage: StepOutage
     title: Message
     details: tuple[Message, ...]
     check: Message
@@ -66,11 +66,11 @@ class PlanStep(Struct, frozen=True):
         return wording.outage_text(self.before, self.after, self.outage)
 
 
-class Plan(Struct, frozen=True):
+class ChangePlan(Struct, frozen=True):
     """The steps in their order. The ``facts`` are the remaining differences, for which nobody has to do anything."""
 
     steps: tuple[PlanStep, ...]
-    facts: tuple[Edit, ...]
+    facts: tuple[PlanEdit, ...]
 
     def costs_by_step(self, costs: Sequence[PartCost]) -> list[list[PartCost]]:
         """Divide the variant's costs among the steps. What no step installs belongs to the step that orders it."""
@@ -85,7 +85,7 @@ class Plan(Struct, frozen=True):
 
 
 @memoize(lambda _, today: today, same=is_)
-def plan_of(design: Design, today: Design) -> Plan:
+def plan_of(design: Design, today: Design) -> ChangePlan:
     """Return the plan that leads from Today to the design. It has no steps if there is nothing to do."""
     tasks, facts = tasks_between(today, design)
     tasks = with_dependencies(today, design, tasks)
@@ -93,7 +93,7 @@ def plan_of(design: Design, today: Design) -> Plan:
     steps = [_step(alike, design, tasks) for alike in _runs_of_similar(done)]
     if any(step.work is not Work.ORDER for step in steps):
         steps.append(_proof(steps[-1].after))
-    return Plan(tuple(steps), facts)
+    return ChangePlan(tuple(steps), facts)
 
 
 def work_subjects(today: Design, design: Design) -> tuple[Message, ...]:
@@ -116,11 +116,11 @@ def _runs_of_similar(done: Sequence[DoneTask]) -> list[list[DoneTask]]:
     return runs
 
 
-def _step(alike: Sequence[DoneTask], design: Design, all_tasks: Sequence[Task]) -> PlanStep:
+def _step(alike: Sequence[DoneTask], design: Design, all_tasks: Sequence[PlanTask]) -> PlanStep:
     work, before, after = alike[0].task.work, alike[0].before, alike[-1].after
     stages = tuple(stage for result in alike for stage in result.task.stages)
-    task = Task(work, stages, work)
-    outage = Outage()
+    task = PlanTask(work, stages, work)
+    outage = StepOutage()
     for result in alike:
         outage |= result.outage
     if work is Work.ORDER:
@@ -133,7 +133,7 @@ def _step(alike: Sequence[DoneTask], design: Design, all_tasks: Sequence[Task]) 
 
 
 def _proof(state: Design) -> PlanStep:
-    title, check, way_back = wording.texts_of(Task(Work.PROOF, (), Work.PROOF), state, state, state)
+    title, check, way_back = wording.texts_of(PlanTask(Work.PROOF, (), Work.PROOF), state, state, state)
     return PlanStep(
-        Work.PROOF, StepGroup.PROOF, (), state, state, Outage(), title, proof_details(state), check, way_back
+        Work.PROOF, StepGroup.PROOF, (), state, state, StepOutage(), title, proof_details(state), check, way_back
     )

@@ -13,7 +13,7 @@ from msgspec import Struct
 from designer.analysis.rules.health import is_nearly_full
 from designer.base.frozen import Frozen
 from designer.comparison.diff.difference import CLUSTER, DESIGN_FIELDS, Difference, difference
-from designer.comparison.plan.edits import Edit
+from designer.comparison.plan.edits import PlanEdit
 from designer.comparison.plan.work import WORK_BY_FIELD, Work
 from designer.infrastructure.storage.capacity.logs import logs_by_volume
 from designer.infrastructure.topology.carriers import is_on_routes
@@ -51,25 +51,25 @@ _TaskKey = tuple[Work, Hashable]
 """Edits with the same key belong to one task."""
 
 
-class Stage(Struct, frozen=True):
+class WorkStage(Struct, frozen=True):
     """Edits that are made at once, while the node with the id ``drained`` is out of service."""
 
-    edits: tuple[Edit, ...]
+    edits: tuple[PlanEdit, ...]
     drained: str | None = None
 
 
 @dataclass(eq=False)
-class Task:
+class PlanTask:
     """One piece of work. Its ``rank`` is the kind whose urgency it has, which is usually its own."""
 
     work: Work
-    stages: tuple[Stage, ...]
+    stages: tuple[WorkStage, ...]
     rank: Work
     needs_delivery: bool = False
-    waits_for: list[Task] = field(default_factory=list)
+    waits_for: list[PlanTask] = field(default_factory=list)
 
     @property
-    def edits(self) -> tuple[Edit, ...]:
+    def edits(self) -> tuple[PlanEdit, ...]:
         return tuple(edit for stage in self.stages for edit in stage.edits)
 
     @property
@@ -78,10 +78,10 @@ class Task:
         return tuple(dict.fromkeys(edit.element for edit in self.edits))
 
 
-def tasks_between(today: Design, design: Design) -> tuple[list[Task], tuple[Edit, ...]]:
+def tasks_between(today: Design, design: Design) -> tuple[list[PlanTask], tuple[PlanEdit, ...]]:
     """Return the tasks that turn Today into the design, and the remaining edits, which only state facts."""
     sorter = _Sorter(today, design, difference(today, design))
-    edits_by_key: dict[_TaskKey, list[Edit]] = {}
+    edits_by_key: dict[_TaskKey, list[PlanEdit]] = {}
     for key, edit in sorter.keyed_edits():
         edits_by_key.setdefault(key, []).append(edit)
 
@@ -89,7 +89,7 @@ def tasks_between(today: Design, design: Design) -> tuple[list[Task], tuple[Edit
     tasks = list(_windows_tasks(today, design))
     for (work, part), edits in edits_by_key.items():
         drained = str(part) if work in _ON_DRAINED_SERVER else None
-        tasks.append(Task(work, (Stage(tuple(edits), drained),), sorter.rank_of(work, edits)))
+        tasks.append(PlanTask(work, (WorkStage(tuple(edits), drained),), sorter.rank_of(work, edits)))
     return tasks, tuple(stated)
 
 
@@ -103,13 +103,13 @@ class _Sorter:
             self._changed.setdefault(change.element, set()).add(change.path[0])
         self._key_by_log = self._keys_of_new_logs()
 
-    def keyed_edits(self) -> Iterator[tuple[_TaskKey, Edit]]:
+    def keyed_edits(self) -> Iterator[tuple[_TaskKey, PlanEdit]]:
         for element in map(self._design.by_id.__getitem__, self._found.added):
             if not isinstance(element, _ANNOTATION_TYPES):
-                yield self._addition_key(element), Edit(element.id, (), element)
+                yield self._addition_key(element), PlanEdit(element.id, (), element)
         for element in map(self._today.by_id.__getitem__, self._found.removed):
             if not isinstance(element, _ANNOTATION_TYPES):
-                yield self._removal_key(element), Edit(element.id, (), None)
+                yield self._removal_key(element), PlanEdit(element.id, (), None)
 
         seen = set()
         for change in self._found.altered:
@@ -120,7 +120,7 @@ class _Sorter:
                 seen.add((edit.element, edit.path))
                 yield from self._change_edits(work, edit)
 
-    def rank_of(self, work: Work, edits: list[Edit]) -> Work:
+    def rank_of(self, work: Work, edits: list[PlanEdit]) -> Work:
         """A change that also ends a present fault is a repair, and one that takes something away comes late."""
         today, design = self._today, self._design
         if work is Work.WITNESS and today.witness is not None:
@@ -134,7 +134,7 @@ class _Sorter:
             return Work.REDUCTION
         return max(work, Work.REDUCTION) if any(map(self._is_reduction, edits)) else work
 
-    def _is_reduction(self, edit: Edit) -> bool:
+    def _is_reduction(self, edit: PlanEdit) -> bool:
         if edit.path == ("nics",):
             return _has_fewer_nics(self._design.node(edit.element), self._today.node(edit.element))
         if edit.path not in {("memory_mib",), ("usable_gib",), ("drives",), ("rate_mbit",)}:
@@ -142,7 +142,7 @@ class _Sorter:
         old = getattr(self._today.by_id[edit.element], edit.path[0])
         return isinstance(edit.value, int) and edit.value < (old or 0)
 
-    def _edit_of(self, element_id: str, path: tuple[str, ...]) -> tuple[Work, Edit]:
+    def _edit_of(self, element_id: str, path: tuple[str, ...]) -> tuple[Work, PlanEdit]:
         """Return the edit of the innermost listed field on this path, with its kind of work."""
         owner: Frozen = self._design
         if element_id != CLUSTER:
@@ -152,28 +152,28 @@ class _Sorter:
         depth = 0
         while depth + 1 < len(path) and type(getattr(owner, path[depth])) in WORK_BY_FIELD:
             owner, depth = getattr(owner, path[depth]), depth + 1
-        edit = Edit(element_id, path[: depth + 1], getattr(owner, path[depth]))
+        edit = PlanEdit(element_id, path[: depth + 1], getattr(owner, path[depth]))
         return WORK_BY_FIELD[type(owner)].get(path[depth], Work.SETTING), edit
 
-    def _change_edits(self, work: Work, edit: Edit) -> Iterator[tuple[_TaskKey, Edit]]:
+    def _change_edits(self, work: Work, edit: PlanEdit) -> Iterator[tuple[_TaskKey, PlanEdit]]:
         element = self._design.find(edit.element)
         if isinstance(element, ResourceGroup) and work is Work.OWNERS:
             yield from self._owner_edits(element, edit)
         else:
             yield self._change_key(element, work, edit), edit
 
-    def _owner_edits(self, group: ResourceGroup, edit: Edit) -> Iterator[tuple[_TaskKey, Edit]]:
+    def _owner_edits(self, group: ResourceGroup, edit: PlanEdit) -> Iterator[tuple[_TaskKey, PlanEdit]]:
         """A VM that moves gets its owners at once, except those servers that may not have arrived by then."""
         owners = getattr(group, edit.path[0])
         if "node" in self._changed.get(group.vm, ()):
             vm = self._design.vm(group.vm)
             present = tuple(node_id for node_id in owners if node_id in self._today.node_ids or node_id == vm.node)
-            yield self._move_key(vm), Edit(edit.element, edit.path, present)
+            yield self._move_key(vm), PlanEdit(edit.element, edit.path, present)
             if present == owners:
                 return
         yield (Work.OWNERS, None), edit
 
-    def _change_key(self, element: Element | None, work: Work, edit: Edit) -> _TaskKey:
+    def _change_key(self, element: Element | None, work: Work, edit: PlanEdit) -> _TaskKey:
         is_replaced = edit.path == ("owned",) and not edit.value
         match element:
             case Node():
@@ -250,7 +250,7 @@ class _Sorter:
             return Work.NEW_VOLUME, new.arrays
         if old.writable_array not in new.arrays:
             return Work.MOVE_VOLUME, new.arrays
-        if new.arrays - old.arrays:
+        if new.arrays - old.arrays or (new.r2 is not None and old.technology is not new.technology):
             return Work.MIRROR, new.arrays
         if old.arrays - new.arrays:
             return Work.STOP_MIRROR, None
@@ -334,7 +334,7 @@ def _has_fewer_nics(new: Node, old: Node) -> bool:
     return len(new.nics) < len(old.nics)
 
 
-def _windows_tasks(today: Design, design: Design) -> Iterator[Task]:
+def _windows_tasks(today: Design, design: Design) -> Iterator[PlanTask]:
     """Yield the tasks for another Windows version. A server that is to be retired is still a member, and takes part."""
     clusters = () if has_only_single_hosts(today) else voting_clusters(today)
     level_by_id = {node.id: oldest_era(cluster) for cluster in clusters for node in cluster.nodes}
@@ -352,20 +352,20 @@ def _windows_tasks(today: Design, design: Design) -> Iterator[Task]:
         yield from rounds
 
 
-def _upgrade_rounds(nodes: list[Node], old: Era, new: Era, *, is_cluster: bool) -> Iterator[Task]:
+def _upgrade_rounds(nodes: list[Node], old: Era, new: Era, *, is_cluster: bool) -> Iterator[PlanTask]:
     """Yield one task for each version on the way, and one wherever the VMs need a newer configuration version."""
     is_service_pack = {old, new} == {Era.W2008R2, Era.W2008R2SP1}
     rounds = rolling_upgrades(old, new) if is_cluster and not is_service_pack else (new,)
     if not rounds:
-        edits = tuple(Edit(node.id, ("os",), new) for node in nodes)
-        yield Task(Work.REINSTALL, (Stage(edits),), Work.WINDOWS)
+        edits = tuple(PlanEdit(node.id, ("os",), new) for node in nodes)
+        yield PlanTask(Work.REINSTALL, (WorkStage(edits),), Work.WINDOWS)
 
     eras, vm_version = list(Era), facts(old).vm_versions[-1]
     for before, after in pairwise((old, *rounds)):
         if is_cluster and vm_version not in facts(after).vm_versions:
-            yield Task(Work.VM_VERSION, (Stage(()),), Work.WINDOWS)
+            yield PlanTask(Work.VM_VERSION, (WorkStage(()),), Work.WINDOWS)
             vm_version = facts(before).vm_versions[-1]
         behind = [node for node in nodes if after is new or eras.index(node.os) < eras.index(after)]
         if behind:
-            stages = tuple(Stage((Edit(node.id, ("os",), after),), node.id) for node in behind)
-            yield Task(Work.WINDOWS, stages, Work.WINDOWS)
+            stages = tuple(WorkStage((PlanEdit(node.id, ("os",), after),), node.id) for node in behind)
+            yield PlanTask(Work.WINDOWS, stages, Work.WINDOWS)

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.plan.dependencies import replaced_circuits
 from designer.comparison.plan.details import names_of
-from designer.comparison.plan.outages import Outage
-from designer.comparison.plan.tasks import Task
+from designer.comparison.plan.outages import StepOutage
+from designer.comparison.plan.tasks import PlanTask
 from designer.comparison.plan.work import Work
 from designer.costs.bom_item import BomItem
 from designer.costs.parts import parts_of
@@ -131,7 +131,7 @@ _UPGRADES: dict[str, Message] = {
 }
 
 
-def texts_of(task: Task, before: Design, after: Design, final: Design) -> tuple[Message, Message, Message]:
+def texts_of(task: PlanTask, before: Design, after: Design, final: Design) -> tuple[Message, Message, Message]:
     """Return the step's title, its check and its way back. The ``final`` design has the bill."""
     check, way_back = _CHECK_AND_WAY_BACK[task.work]
     has_new_pair = any(isinstance(lun, LunPair) and lun.r2 for lun in map(after.find, task.ids))
@@ -144,7 +144,7 @@ def texts_of(task: Task, before: Design, after: Design, final: Design) -> tuple[
     return _title(task, before, after, final), check, way_back
 
 
-def outage_text(before: Design, after: Design, outage: Outage) -> Message | None:
+def outage_text(before: Design, after: Design, outage: StepOutage) -> Message | None:
     """Say that a step needs an outage, and why; None if it needs none."""
 
     def names(vm_ids: frozenset[str]) -> _Names:
@@ -170,7 +170,7 @@ def is_rolling_upgrade(before: Design, after: Design, node_id: str) -> bool:
     return len(cluster.nodes) > 1 and bool(rolling_upgrades(before.node(node_id).os, after.node(node_id).os))
 
 
-def subjects_of(today: Design, design: Design, tasks: Sequence[Task]) -> tuple[Message, ...]:
+def subjects_of(today: Design, design: Design, tasks: Sequence[PlanTask]) -> tuple[Message, ...]:
     """Name the work for a summary. Changes to the configuration come last."""
     parts = parts_of(design)
     subjects = dict.fromkeys(
@@ -180,7 +180,7 @@ def subjects_of(today: Design, design: Design, tasks: Sequence[Task]) -> tuple[M
 
 
 def _subjects(
-    today: Design, design: Design, task: Task, tasks: Sequence[Task], *, parts: Sequence[BomItem]
+    today: Design, design: Design, task: PlanTask, tasks: Sequence[PlanTask], *, parts: Sequence[BomItem]
 ) -> Iterator[Message]:
     ids = task.ids
     bought = [product_word(part.kind) for part in parts if not set(part.subjects).isdisjoint(ids)]
@@ -227,7 +227,7 @@ def _new_equipment(counts: Counter[type[Element]]) -> Iterator[Message]:
         yield msg_n("{n} new link between the sites", "{n} new links between the sites", count)
 
 
-def _named_ids(task: Task, before: Design, after: Design) -> tuple[list[str], _Names]:
+def _named_ids(task: PlanTask, before: Design, after: Design) -> tuple[list[str], _Names]:
     """Return the elements that the title names, with their names."""
     is_removal = task.work in {Work.RETIRE, Work.RETIRE_SERVER, Work.REMOVE_VMS}
     design = before if is_removal else after
@@ -241,7 +241,7 @@ def _named_ids(task: Task, before: Design, after: Design) -> tuple[list[str], _N
     return ids, names_of(design, ids)
 
 
-def _title(task: Task, before: Design, after: Design, final: Design) -> Message:
+def _title(task: PlanTask, before: Design, after: Design, final: Design) -> Message:
     work = task.work
     ids, names = _named_ids(task, before, after)
     match work:
@@ -321,7 +321,7 @@ def _plain_titles(names: _Names) -> dict[Work, Message]:
     }
 
 
-def _server_title(task: Task, names: _Names) -> Message:
+def _server_title(task: PlanTask, names: _Names) -> Message:
     is_only_memory = all(edit.path == ("memory_mib",) for edit in task.edits)
     if is_only_memory:
         one = msg("Drain {names}, and change its memory", names=names)
@@ -332,7 +332,7 @@ def _server_title(task: Task, names: _Names) -> Message:
     return one if len(task.stages) == 1 else several
 
 
-def _windows_title(task: Task, before: Design, after: Design, names: _Names) -> Message:
+def _windows_title(task: PlanTask, before: Design, after: Design, names: _Names) -> Message:
     version = _version(task)
     if task.work is Work.REINSTALL:
         return msg(
@@ -351,7 +351,7 @@ def _windows_title(task: Task, before: Design, after: Design, names: _Names) -> 
     return msg("Install {version} on {names}, one drained server at a time", names=names, version=version)
 
 
-def _version(task: Task) -> str:
+def _version(task: PlanTask) -> str:
     return facts(Era(str(task.edits[0].value))).label
 
 

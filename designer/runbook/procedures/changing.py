@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from copy import replace
 
 from designer.base.texts import Message, msg, sentences, with_full_stop, with_label
-from designer.comparison.plan.steps import Plan, PlanStep
+from designer.comparison.plan.steps import ChangePlan, PlanStep
 from designer.comparison.plan.wording import is_rolling_upgrade
 from designer.comparison.plan.work import Work
 from designer.infrastructure.storage.lookup import kind_of
@@ -39,7 +39,7 @@ _OWNERS = {
 _ABOUT = msg("Once, to turn the existing cluster into this design. The numbers of the changes are those of the plan.")
 
 
-def change_procedure(plan: Plan, dialect: Dialect) -> RunbookProcedure:
+def change_procedure(plan: ChangePlan, dialect: Dialect) -> RunbookProcedure:
     """Build the procedure in this dialect, or in an older one until Windows is upgraded."""
     steps = []
     for number, step in enumerate(plan.steps, start=1):

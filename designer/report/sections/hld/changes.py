@@ -9,7 +9,7 @@ from designer.assessment.requirement_table.row import RowId
 from designer.assessment.requirement_table.table import position_of, table_without_move
 from designer.base.texts import Message, msg, msg_n, one_per_line, sentences, with_label
 from designer.comparison.plan.dependencies import replaced_circuits
-from designer.comparison.plan.steps import Plan, PlanStep, plan_of
+from designer.comparison.plan.steps import ChangePlan, PlanStep, plan_of
 from designer.comparison.plan.work import Work
 from designer.costs.bill import money_text, rough_total_text
 from designer.costs.pricing import PartCost
@@ -54,7 +54,7 @@ def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
     return Section(Chapter.IMPLEMENTATION.heading, (opening, *tables))
 
 
-def _outages_text(today: Design, plan: Plan) -> Message | None:
+def _outages_text(today: Design, plan: ChangePlan) -> Message | None:
     """Name the steps that need an outage. Nothing is promised for a cluster with unknown sizes or storage."""
     numbers = tuple(str(number) for number, step in enumerate(plan.steps, start=1) if step.outage)
     if numbers:
@@ -73,7 +73,7 @@ def _rounds_text(today: Design, design: Design) -> Message | None:
     )
 
 
-def _steps_table(evidence: Evidence, plan: Plan) -> Table:
+def _steps_table(evidence: Evidence, plan: ChangePlan) -> Table:
     stated = chosen_cost(evidence)
     columns = [
         Column(msg("Step"), Align.RIGHT),

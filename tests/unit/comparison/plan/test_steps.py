@@ -11,6 +11,7 @@ from designer.costs.parts import parts_of
 from designer.editing.commands.elements import AddElement, RemoveElements
 from designer.editing.commands.network import SetSan
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
+from designer.editing.commands.storage_product import ChangeStorage
 from designer.editing.commands.variants import DuplicateDesign
 from designer.editing.requirements.commands import SetFact
 from designer.editing.support.new_elements import ElementKind
@@ -23,6 +24,7 @@ from designer.model.node import NodeCondition
 from designer.model.storage.catalogue import STORAGE_REPLICA
 from designer.model.witness import WitnessKind
 from designer.planning.network.array_ports import array_ports
+from designer.planning.storage_choice import usual_choice
 from tests.support.designs import changed, changed_all
 from tests.support.today import COPY_ID, TODAY_ID, edited, with_copy, with_today
 
@@ -126,6 +128,14 @@ def test_a_new_mirror_gets_the_new_log_volumes_even_if_it_is_the_first_volume():
 
     assert len(new_logs) == 2
     assert set(mirror.ids) == {today.luns[0].id, *new_logs}
+
+
+def test_another_replication_product_is_a_new_mirror_with_a_first_copy():
+    today, copy = edited(with_copy(), ChangeStorage(COPY_ID, usual_choice(STORAGE_REPLICA, 2, 2))).designs
+
+    (mirror,) = (step for step in steps_of(today, copy) if step.work is Work.MIRROR)
+
+    assert set(mirror.ids) == {lun.id for lun in copy.luns}  # the volumes and their logs
 
 
 def test_a_drain_without_room_waits_for_the_memory_that_gives_it_room():
