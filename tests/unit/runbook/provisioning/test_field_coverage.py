@@ -250,7 +250,8 @@ NO_SETTING: dict[str, str] = {
     "is an input for sizing a link": "*.distance_km ReplicationLink.round_trips "
     "Requirements.one_location Requirements.evacuation_s Requirements.vm_traffic_mbit "
     "ReplicationLink.safety_percent ReplicationLink.utilisation_percent ReplicationLink.compression",
-    "is a state at the start of a simulation, or a result": "LunPair.state LunPair.stale_s ClusterSettings.validation",
+    "is a state at the start of a simulation, or a result": "LunPair.state LunPair.stale_s ClusterSettings.validation "
+    "Node.condition Witness.is_failed LunPair.free_gib",
     "records a choice that a cluster cannot have, which the rules report": "LunPair.disk_type Witness.disk_csv",
     "describes a storage product that the catalogue lacks": "ClusterSettings.generic_arrays",
     "is a fact about the CPU model or the clients": "Node.cpu_year AccessPoint.clients_try_all_addresses",
