@@ -13,6 +13,8 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project
 from designer.model.site import Site
+from designer.planning.blueprint import WitnessPlace
+from designer.planning.reshape import with_witness_at
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
 
@@ -97,7 +99,7 @@ def witness_cause(today: Design, findings: OpenFindings) -> ReviewCause | None:
         title,
         explanation,
         _witness_remedy(today),
-        UnsizedCost.NO_PURCHASE,
+        _witness_cost(today),
         is_serious=True,
         effect=effect,
         findings=(*main, *further),
@@ -139,6 +141,13 @@ def _witness_remedy(today: Design) -> Message:
     if has_cloud_witness:
         return worded_for(_CLOUD_OR_THIRD_SITE, today)
     return msg("Use a file share witness at a third site that both sites reach directly.")
+
+
+def _witness_cost(today: Design) -> Purchase | UnsizedCost:
+    """Price a cloud witness as the plan does. The cost of a share depends on the server that the client has for it."""
+    if today.is_stretched and all(facts(era).cloud_witness for era in today.eras):
+        return Purchase(today, with_witness_at(today, WitnessPlace.CLOUD))
+    return UnsizedCost.NOT_ESTIMATED
 
 
 def _with_servers(today: Design, site: Site, count: int) -> Design:

@@ -48,7 +48,8 @@ def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     facts = with_dot(kind_name(look.kind, mirrored=look.mirrored), state)
     if look.is_location_unknown and not down:
         facts = msg("location unknown")
-    short_name = look.name if is_typed(look.name) else msg("Witness")
+    is_share_path = look.name.startswith("\\\\")
+    short_name = look.name if is_typed(look.name) and not is_share_path else msg("Witness")
     return _small_card((look.name, short_name), (facts, state), role, scales, lettering=lettering)
 
 

@@ -52,6 +52,10 @@ def test_a_witness_that_trips_several_rules_is_one_cause():
     assert {"QU02", "QU08"} <= {finding.rule for finding in causes_of(neglected())["witness"].findings}
 
 
+def test_the_new_witness_is_priced_as_a_cloud_witness():
+    assert causes_of(neglected())["witness"].cost.after.witness.kind is WitnessKind.CLOUD
+
+
 def test_a_removed_vote_comes_back_without_a_purchase():
     votes = causes_of(neglected())["votes"]
 
