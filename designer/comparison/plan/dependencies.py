@@ -6,6 +6,7 @@ rule here, since the model refuses such a design.
 
 from collections.abc import Sequence
 
+from designer.comparison.plan.outages import fits_cpu
 from designer.comparison.plan.tasks import PlanTask, WorkStage
 from designer.comparison.plan.work import Work
 from designer.costs.bom_item import BomItem
@@ -17,6 +18,7 @@ from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.witness import WitnessKind
+from designer.model.workload import ResourceGroup
 from designer.resilience.network.migration_options import cluster_facts
 
 _BUYING = frozenset(
@@ -33,7 +35,8 @@ _AFTER: dict[Work, frozenset[Work]] = {
     Work.NEW_SERVER: _OF_WINDOWS | {Work.ARCHITECTURE},
     Work.TIMEOUTS: _OF_WINDOWS,  # their defaults, and some of the settings themselves, come with the version
     Work.TAKE_VOTES: frozenset({Work.NEW_SERVER, Work.MOVE_SERVER, Work.GIVE_VOTES}),
-    Work.OWNERS: _MOVING_VMS,
+    **dict.fromkeys(_MOVING_VMS, frozenset({Work.MORE_OWNERS})),
+    Work.OWNERS: _MOVING_VMS | {Work.MORE_OWNERS, Work.NEW_ROLE},
     Work.SAN_PROTOCOL: frozenset({Work.NEW_NETWORK_PART, Work.NETWORK, Work.SERVER}),
     Work.REMOVE_ADAPTERS: frozenset({Work.SAN_PROTOCOL}),
     Work.RETIRE_SERVER: _OF_WINDOWS,
@@ -89,7 +92,11 @@ def with_dependencies(today: Design, design: Design, tasks: Sequence[PlanTask]) 
             kinds |= {Work.ORDER}
         if any(stage.drained for stage in task.stages):
             kinds |= _REPAIRS
-        task.waits_for += [other for other in all_tasks if other.work in kinds or _enables(other, task, today, design)]
+        task.waits_for += [
+            other
+            for other in all_tasks
+            if other.work in kinds or _prepares(other, task, today, design) or _enables(other, task, today, design)
+        ]
     return all_tasks
 
 
@@ -99,8 +106,34 @@ def _needs_new_windows(today: Design, design: Design, task: PlanTask) -> bool:
     version = cluster_facts(today)
     if task.work is Work.WITNESS:
         return design.witness is not None and design.witness.kind is WitnessKind.CLOUD and not version.cloud_witness
-    by_windows = any(kind_of(design, lun).replicates_by_nodes for lun in _volumes(design, task))
+    state = _state_of_volumes(today, design, task)
+    by_windows = any(kind_of(state, lun).replicates_by_nodes for lun in _volumes(state, task))
     return task.work in _FILLING_STORAGE and by_windows and not version.storage_replica
+
+
+def _prepares(other: PlanTask, task: PlanTask, today: Design, design: Design) -> bool:
+    """Whether the ``other`` task must first be done to the volumes or VMs of this one."""
+    if other.work is Work.RESIZE and task.work in {Work.MIRROR, Work.STOP_MIRROR}:
+        return not set(other.ids).isdisjoint(task.ids)
+    if other.work in _MOVING_VMS and task.work is Work.NEW_ROLE:
+        moved = set(other.ids)
+        return any(isinstance(edit.value, ResourceGroup) and edit.value.vm in moved for edit in task.edits)
+    if other.work is Work.COMPATIBILITY and task.work in _MOVING_VMS:
+        return any(_needs_compatibility(today, design, edit.element) for edit in task.edits if edit.path == ("node",))
+    return False
+
+
+def _needs_compatibility(today: Design, design: Design, vm_id: str) -> bool:
+    """Whether the VM can live-migrate to its planned server only with the planned processor compatibility."""
+    ends = today.vm(vm_id).node, design.vm(vm_id).node
+    old = [today.node(key) if key in today.node_ids else design.node(key) for key in ends]
+    new = [design.node(key) if key in design.node_ids else today.node(key) for key in ends]
+    return not fits_cpu(*old) and fits_cpu(*new)
+
+
+def _state_of_volumes(today: Design, design: Design, task: PlanTask) -> Design:
+    """A volume is resized where it is today, so that needs nothing that only its new mirror needs."""
+    return today if task.work is Work.RESIZE else design
 
 
 def _enables(other: PlanTask, task: PlanTask, today: Design, design: Design) -> bool:
@@ -114,7 +147,7 @@ def _enables(other: PlanTask, task: PlanTask, today: Design, design: Design) -> 
         return any(isinstance(link, NetworkLink | ReplicationLink) for link in faster)
     if task.work not in _FILLING_STORAGE:
         return False
-    stores = {store for lun in _volumes(design, task) for store in lun.arrays}
+    stores = {store for lun in _volumes(_state_of_volumes(today, design, task), task) for store in lun.arrays}
     if other.work is Work.STORAGE:
         return not stores.isdisjoint(other.ids)
     changes_drives = any(edit.path in {("drives",), ("drive_gib",)} for edit in other.edits)

@@ -14,16 +14,16 @@ from designer.costs.parts import parts_of
 from designer.editing.hardware import measures
 from designer.editing.hardware.comparison import compare_hardware
 from designer.editing.support.lookups import caption
-from designer.model.array import LunPair
+from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
-from designer.model.workload import VirtualMachine
+from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.planning.network.cables import Cable, CableUse, cables_of, device_names
 from designer.resilience.evaluation.name_lists import sorted_list
 
 _TITLE_SAYS_ALL = frozenset(
-    {Work.REPAIR_SERVER, Work.REPAIR_WITNESS, Work.RESUME_REPLICATION, Work.GIVE_VOTES, Work.TAKE_VOTES, Work.OWNERS,
-     Work.SYNCHRONOUS, Work.ASYNCHRONOUS, Work.STOP_MIRROR, Work.WINDOWS, Work.REINSTALL, Work.VM_VERSION,
-     Work.MOVE_VOLUME}
+    {Work.REPAIR_SERVER, Work.REPAIR_WITNESS, Work.RESUME_REPLICATION, Work.GIVE_VOTES, Work.TAKE_VOTES,
+     Work.SYNCHRONOUS, Work.ASYNCHRONOUS, Work.STOP_MIRROR, Work.WINDOWS, Work.REINSTALL, Work.NEW_ROLE,
+     Work.REMOVE_ROLE}
 )  # fmt: skip
 _MAY_CHANGE_CABLES = frozenset(
     {
@@ -37,6 +37,10 @@ _MAY_CHANGE_CABLES = frozenset(
         Work.RETIRE,
     }
 )
+_ONE_VM_AT_A_TIME = msg(
+    "Shut down one VM at a time, and wait until its applications answer again, so that the VMs of one service, such as "
+    "the domain controllers, are never off together"
+)
 _MEASURES = {Work.WITNESS: measures.PLACED_WITNESS, Work.MEDIATOR: measures.PLACED_MEDIATOR}
 _SHOWN_BY_CABLES = frozenset({("ports", "switch"), ("peer",), ("switches",), ("array",), ("owned",)})
 _Connection = tuple[Message | str, str]
@@ -48,20 +52,29 @@ def details_of(task: PlanTask, before: Design, after: Design, final: Design) -> 
     if task.work in _TITLE_SAYS_ALL:
         return ()
     if task.work in {Work.MOVE_VMS, Work.SPREAD_VMS}:
-        return tuple(_moves(task, before, after))
-    if task.work in {Work.MIRROR, Work.NEW_VOLUME}:
-        return tuple(_new_copies(task, before, after))
+        return *_moves(task, before, after), *_owner_changes(task, before, after)
+    if task.work in {Work.MORE_OWNERS, Work.OWNERS}:
+        return tuple(_owner_changes(task, before, after))
+    if task.work in {Work.MIRROR, Work.NEW_VOLUME, Work.MOVE_VOLUME}:
+        return *_new_copies(task, before, after), *_changes_of_volumes(task, before, after)
+    if task.work is Work.VM_VERSION:
+        return (_ONE_VM_AT_A_TIME,)
     if task.work is Work.WITNESS and after.witness is None:
         return ()
     if task.work in _MEASURES and (changes := compare_hardware(before, after, [_MEASURES[task.work]])):
         none = msg_in("witness or mediator", "none")
         return (msg("{old} → {new}", old=changes[0].before or none, new=changes[0].after or none),)
+    return _listed_changes(task, before, after, final)
 
+
+def _listed_changes(task: PlanTask, before: Design, after: Design, final: Design) -> tuple[Message, ...]:
     found = difference(before, after)
     altered = tuple(change for change in found.altered if _is_shown(change))
     lines = [*_installed(task, before, final), *altered_texts(Difference((), (), altered), before, after)]
     if voteless := [node.id for node in after.nodes if node.id in found.added and not node.votes]:
         lines.append(msg("Remove the vote of {names}", names=names_of(after, voteless)))
+    if task.work is Work.COMPATIBILITY or (task.work is Work.VM_HARDWARE and len(task.ids) > 1):
+        lines.insert(0, _ONE_VM_AT_A_TIME)
     if task.work in _MAY_CHANGE_CABLES:
         lines += _cabling(before, after)
     return tuple(lines)
@@ -107,9 +120,46 @@ def _moves(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
         yield msg("To {node}: {names}", node=after.name_of(node_id), names=names_of(after, [vm.id for vm in alike]))
 
 
+def _owner_changes(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
+    """Yield the new owners, with one line for all VMs that get the same."""
+    groups = [group for group in map(after.find, task.ids) if isinstance(group, ResourceGroup)]
+    pairs = [(old, new) for new in groups if (old := before.group_of(new.vm))]
+    possible = [new for old, new in pairs if old.possible_owners != new.possible_owners]
+    for owners, alike in group_by(possible, lambda group: frozenset(group.possible_owners or after.node_ids)).items():
+        names = names_of(after, [group.vm for group in alike])
+        servers = tuple(node.name for node in after.nodes if node.id in owners)
+        yield msg("Possible owners of {names}: {servers}", names=names, servers=servers)
+    preferred = [new for old, new in pairs if old.preferred_owners != new.preferred_owners]
+    for order, alike in group_by(preferred, lambda group: group.preferred_owners).items():
+        names = names_of(after, [group.vm for group in alike])
+        yield msg(
+            "Preferred owners of {names}: {servers}", names=names, servers=tuple(map(after.name_of, order)) or "–"
+        )
+
+
+def _changes_of_volumes(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
+    """Yield what else changes when an existing volume gets a new copy: its size, or how it is replicated."""
+    for old in map(before.find, task.ids):
+        if not isinstance(old, LunPair):
+            continue
+        new = after.lun(old.id)
+        if old.r1.size_gib != new.r1.size_gib:
+            sizes = msg("{old} → {new}", old=gib_text(old.r1.size_gib), new=gib_text(new.r1.size_gib))
+            yield with_label(new.name, sizes)
+        if old.r2 is not None and new.r2 is None:
+            yield msg("Stop replicating {names}", names=new.name)
+        elif old.r2 is not None and old.mode is not new.mode:
+            yield (
+                msg("Switch {names} to synchronous replication", names=new.name)
+                if new.mode is ReplicationMode.SYNC
+                else msg("Switch {names} to asynchronous replication", names=new.name)
+            )
+
+
 def _new_copies(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
     """Yield what to create on each array or pool."""
-    if any(isinstance(lun, LunPair) and lun.r2 is not None for lun in map(before.find, task.ids)):
+    has_pair = any(isinstance(lun, LunPair) and lun.r2 is not None for lun in map(before.find, task.ids))
+    if has_pair and task.work is Work.MIRROR:
         yield msg("The present replication is removed first, so there is no second copy until the new one is complete")
     created: dict[str, list[Message]] = {}
     for lun in map(after.find, task.ids):

@@ -59,7 +59,8 @@ def applied(design: Design, edits: Iterable[PlanEdit]) -> Design:
 def _element_after(old: Frozen | None, edits: Sequence[PlanEdit]) -> Frozen | None:
     for edit in edits:
         if not edit.path:
-            return edit.value if isinstance(edit.value, Frozen) else None
+            later = [other for other in edits if other.path]
+            return _edited(edit.value, later) if isinstance(edit.value, Frozen) else None
     if old is None:
         raise LookupError(edits[0].element)
     return _edited(old, edits)

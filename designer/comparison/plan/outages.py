@@ -69,7 +69,7 @@ def outage_of_drain(state: Design, node_id: str) -> StepOutage:
         return StepOutage()
     loses_quorum = len(cluster.nodes) > 1 and not _keeps_quorum_without(cluster, node_id)
     homeless = _unable_to_leave(cluster, node_id).intersection(vm.id for vm in state.vms)
-    has_other_cpus = bool(homeless) and not all(_fits_cpu(cluster.node(node_id), node) for node in cluster.nodes)
+    has_other_cpus = bool(homeless) and not all(fits_cpu(cluster.node(node_id), node) for node in cluster.nodes)
     return StepOutage(loses_quorum, homeless, has_other_cpus=has_other_cpus)
 
 
@@ -142,10 +142,10 @@ def _can_migrate(design: Design, source: Node, target: Node) -> bool:
     """Whether a network joins the two servers, and no known difference of their CPUs keeps a running VM from moving."""
     if source is target:
         return True
-    return _fits_cpu(source, target) and path_between(design, Down(), None, ends=(source, target)) is not None
+    return fits_cpu(source, target) and path_between(design, Down(), None, ends=(source, target)) is not None
 
 
-def _fits_cpu(source: Node, target: Node) -> bool:
+def fits_cpu(source: Node, target: Node) -> bool:
     """What is unknown about the CPUs gets no verdict, and so is no obstacle."""
     is_unknown = source.cpu_vendor is target.cpu_vendor and cpu_order(source, target) is CpuOrder.UNKNOWN
     return is_unknown or cpu_obstacle(source, target) is None

@@ -47,6 +47,8 @@ _ADDITIONS: dict[type, Work] = {
     ConsistencyGroup: Work.NEW_STORAGE,
 }
 
+_OWNER_FIELDS = ("preferred_owners", "possible_owners")
+
 _TaskKey = tuple[Work, Hashable]
 """Edits with the same key belong to one task."""
 
@@ -105,11 +107,16 @@ class _Sorter:
 
     def keyed_edits(self) -> Iterator[tuple[_TaskKey, PlanEdit]]:
         for element in map(self._design.by_id.__getitem__, self._found.added):
-            if not isinstance(element, _ANNOTATION_TYPES):
+            if isinstance(element, ResourceGroup) and self._is_unclustered_today(element.vm):
+                yield from self._new_role_edits(element)
+            elif not isinstance(element, _ANNOTATION_TYPES):
                 yield self._addition_key(element), PlanEdit(element.id, (), element)
         for element in map(self._today.by_id.__getitem__, self._found.removed):
             if not isinstance(element, _ANNOTATION_TYPES):
                 yield self._removal_key(element), PlanEdit(element.id, (), None)
+
+        for volume in self._design.luns:
+            yield from self._early_resize_edits(volume)
 
         seen = set()
         for change in self._found.altered:
@@ -162,16 +169,55 @@ class _Sorter:
         else:
             yield self._change_key(element, work, edit), edit
 
+    def _early_resize_edits(self, new: LunPair) -> Iterator[tuple[_TaskKey, PlanEdit]]:
+        """A volume gets its new size where it is today, before a mirror of it is made or stopped."""
+        old = self._today.find(new.id)
+        if not isinstance(old, LunPair) or self._volume_key(new, "r1")[0] not in {Work.MIRROR, Work.STOP_MIRROR}:
+            return
+        old_gib, new_gib = (
+            next(copy.size_gib for copy in lun.copies if copy.array == old.writable_array) for lun in (old, new)
+        )
+        if old_gib != new_gib:
+            for name, copy in zip(("r1", "r2"), old.copies, strict=False):
+                yield (Work.RESIZE, old.arrays), PlanEdit(new.id, (name,), copy.evolve(size_gib=new_gib))
+
+    def _is_unclustered_today(self, vm_id: str) -> bool:
+        return self._today.find(vm_id) is not None and self._today.group_of(vm_id) is None
+
+    def _new_role_edits(self, group: ResourceGroup) -> Iterator[tuple[_TaskKey, PlanEdit]]:
+        """A new role starts with the servers that are there. It may have to wait until its VM has moved."""
+        vm = self._design.vm(group.vm)
+        present = {name: self._present(getattr(group, name), vm.node) for name in _OWNER_FIELDS}
+        move = self._move_key(vm) if self._has_work(vm, Work.MOVE_VMS) else None
+        yield (Work.NEW_ROLE, move), PlanEdit(group.id, (), group.evolve(**present))
+        for name, owners in present.items():
+            if owners != getattr(group, name):
+                yield (Work.OWNERS, True), PlanEdit(group.id, (name,), getattr(group, name))
+
+    def _present(self, owners: tuple[str, ...], own_node: str | None = None) -> tuple[str, ...]:
+        """Return the owners that need no delivery. The VM's own server is there as soon as the VM runs on it."""
+        return tuple(node_id for node_id in owners if node_id in self._today.node_ids or node_id == own_node)
+
     def _owner_edits(self, group: ResourceGroup, edit: PlanEdit) -> Iterator[tuple[_TaskKey, PlanEdit]]:
-        """A VM that moves gets its owners at once, except those servers that may not have arrived by then."""
-        owners = getattr(group, edit.path[0])
-        if "node" in self._changed.get(group.vm, ()):
-            vm = self._design.vm(group.vm)
-            present = tuple(node_id for node_id in owners if node_id in self._today.node_ids or node_id == vm.node)
-            yield self._move_key(vm), PlanEdit(edit.element, edit.path, present)
-            if present == owners:
-                return
-        yield (Work.OWNERS, None), edit
+        """Today's servers become owners early, and a VM that moves takes its owners along. Only new servers wait."""
+        name, vm = edit.path[0], self._design.vm(group.vm)
+        owners, current = getattr(group, name), getattr(self._today.by_id[group.id], name)
+        is_moving = "node" in self._changed.get(vm.id, ())
+        present = self._present(owners)
+        gained = tuple(node_id for node_id in present if node_id not in current)
+        if name == "possible_owners":  # an empty list allows every server
+            is_widened = bool(current) and bool(gained or not owners)
+        else:
+            is_widened = bool(gained) and not is_moving
+        if is_widened:
+            current = present if not owners or set(current) <= set(present) else (*current, *gained)
+            yield (Work.MORE_OWNERS, None), PlanEdit(group.id, edit.path, current)
+        if is_moving and current != self._present(owners, vm.node):
+            current = self._present(owners, vm.node)
+            yield self._move_key(vm), PlanEdit(group.id, edit.path, current)
+        if current != owners:
+            has_new_servers = present != owners
+            yield (Work.OWNERS, has_new_servers), edit
 
     def _change_key(self, element: Element | None, work: Work, edit: PlanEdit) -> _TaskKey:
         is_replaced = edit.path == ("owned",) and not edit.value
@@ -298,7 +344,9 @@ class _Sorter:
             case VirtualMachine():
                 return Work.REMOVE_VMS, None
             case ResourceGroup():
-                return Work.ROLES if self._design.find(element.vm) else Work.REMOVE_VMS, None
+                if self._design.find(element.vm) is None:
+                    return Work.REMOVE_VMS, None
+                return Work.ROLES if self._design.group_of(element.vm) else Work.REMOVE_ROLE, None
         return self._arbiter_key(element) or (Work.RETIRE, None)
 
     def _keys_of_new_logs(self) -> dict[str, _TaskKey]:

@@ -96,6 +96,12 @@ _CHECK_AND_WAY_BACK = {
     Work.REPLACE_SERVER: (_SERVER_BACK, msg("Put the old server back. Keep it until the failover test has passed.")),
     Work.MOVE_SERVER: (_SERVER_BACK, msg("Take the server back, and cable it as before.")),
     Work.ROLES: (_NEW_VALUES, _OLD_VALUES),
+    Work.NEW_ROLE: (
+        msg("Each new role is online, and its VM live-migrates to another server."),
+        msg("Remove the role. The VM keeps running on its server."),
+    ),
+    Work.REMOVE_ROLE: (_VMS_RUN, msg("Add the role again.")),
+    Work.MORE_OWNERS: (_NEW_VALUES, _OLD_VALUES),
     Work.OWNERS: (_NEW_VALUES, _OLD_VALUES),
     Work.TIMEOUTS: (msg("The cluster shows the new values, and no server drops out of it for a day."), _OLD_VALUES),
     Work.COMPATIBILITY: (_VMS_RUN, _OLD_VALUES),
@@ -229,7 +235,7 @@ def _new_equipment(counts: Counter[type[Element]]) -> Iterator[Message]:
 
 def _named_ids(task: PlanTask, before: Design, after: Design) -> tuple[list[str], _Names]:
     """Return the elements that the title names, with their names."""
-    is_removal = task.work in {Work.RETIRE, Work.RETIRE_SERVER, Work.REMOVE_VMS}
+    is_removal = task.work in {Work.RETIRE, Work.RETIRE_SERVER, Work.REMOVE_VMS, Work.REMOVE_ROLE}
     design = before if is_removal else after
     ids = [key for key in task.ids if key in design.by_id]
     # The log volumes that come with a mirror are only a detail.
@@ -307,9 +313,14 @@ def _plain_titles(names: _Names) -> dict[Work, Message]:
         Work.VM_VERSION: msg("Shut down each VM once, and update its configuration version"),
         Work.REPLACE_SERVER: msg("Drain and replace {names}", names=names),
         Work.ROLES: msg("Change how the cluster handles {names}", names=names),
-        Work.OWNERS: msg("Update the preferred and possible owners of the VMs"),
+        Work.NEW_ROLE: msg("Add {names} to the cluster's roles, for automatic failover", names=names),
+        Work.REMOVE_ROLE: msg("Remove {names} from the cluster's roles", names=names),
+        Work.MORE_OWNERS: msg("Add more of the existing servers to the owners of {names}", names=names),
+        Work.OWNERS: msg("Update the preferred and possible owners of {names}", names=names),
         Work.TIMEOUTS: msg("Change how long the cluster waits for a server that does not answer"),
-        Work.COMPATIBILITY: msg("Change the processor compatibility of the VMs on {names}", names=names),
+        Work.COMPATIBILITY: msg(
+            "Change the processor compatibility of the VMs on {names}, one VM at a time", names=names
+        ),
         Work.SETTING: msg("Change other settings"),
         Work.VM_HARDWARE: msg("Change the virtual hardware of {names}", names=names),
         Work.NEW_VMS: msg("Create {names}", names=names),

@@ -54,6 +54,9 @@ class Work(IntEnum):
     RESIZE = auto()
     NEW_VOLUME = auto()
     MOVE_VOLUME = auto()
+    # A VM cannot fail over, or only to some of the servers.
+    MORE_OWNERS = auto()
+    NEW_ROLE = auto()
     # VMs that belong at the other site, such as the second domain controller, fail together with their partners.
     SPREAD_VMS = auto()
     # VMs can stay off for lack of room. A new server can join only a cluster of its own Windows version.
@@ -81,6 +84,7 @@ class Work(IntEnum):
     REMOVE_ADAPTERS = auto()
     ASYNCHRONOUS = auto()
     STOP_MIRROR = auto()
+    REMOVE_ROLE = auto()
     REMOVE_VMS = auto()
     RETIRE_SERVER = auto()
     RETIRE = auto()

@@ -162,7 +162,7 @@ def _requirement_row(row_id: RowId, variants: Sequence[Assessment], tables: Sequ
 
 
 def _has_open_errors(tables: Collection[RequirementTable]) -> bool:
-    return any(row.is_open_point for table in tables for row in quotes.error_rows(table))
+    return any(map(quotes.open_error_rows, tables))
 
 
 def _errors_rows(variants: Sequence[Assessment], tables: Sequence[RequirementTable]) -> Iterator[KeyRow]:

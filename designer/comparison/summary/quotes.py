@@ -98,13 +98,18 @@ def error_rows(table: RequirementTable) -> list[RequirementRow]:
     return [row for row in table.rows if row.id.startswith("error-")]
 
 
+def open_error_rows(table: RequirementTable) -> list[RequirementRow]:
+    """Return what is counted as design errors: one for each rule, unless a missed requirement says the same."""
+    return [row for row in error_rows(table) if row.is_open_point]
+
+
 def errors(table: RequirementTable) -> OverviewAnswer:
     """Count the errors, and name them. Accepted ones are named only where there is no other."""
     rows = error_rows(table)
     if not rows:
         return OverviewAnswer(msg("No errors"), msg("No design rule finds an error."))
     reason = sentences(*(row.sentence for row in rows))
-    if missed := [row for row in rows if row.is_open_point]:
+    if missed := open_error_rows(table):
         text = msg_n("{n} design error", "{n} design errors", len(missed))
         return OverviewAnswer(text, reason, joined(*map(_error_name, missed)), Judgement.BAD)
     text = msg_n("{n} accepted error", "{n} accepted errors", len(rows))

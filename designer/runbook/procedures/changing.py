@@ -8,6 +8,7 @@ names and the Windows version that the cluster has at that point. Where no comma
 from collections.abc import Callable, Iterator, Sequence
 from copy import replace
 
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences, with_full_stop, with_label
 from designer.comparison.plan.steps import ChangePlan, PlanStep
 from designer.comparison.plan.wording import is_rolling_upgrade
@@ -17,9 +18,10 @@ from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
 from designer.model.node import Node, NodeCondition
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.resilience.cluster.cpu_compatibility import CompatibilityMode, compatibility_mode
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect, dialect_of, is_site_aware
-from designer.runbook.loops import array_of, repeated
+from designer.runbook.loops import array_of, repeated, unless_found, when
 from designer.runbook.procedures.maintenance import drain_steps, resume_steps, wait_for_copies
 from designer.runbook.procedures.witness import SHOW_WITNESS
 from designer.runbook.products import replica, storage
@@ -36,6 +38,12 @@ _OWNERS = {
         StaffRole.STORAGE,
     ),
 }  # fmt: skip
+_COMPATIBILITY_OPTIONS = {
+    CompatibilityMode.OFF: "-CompatibilityForMigrationEnabled $false",
+    CompatibilityMode.MINIMUM: "-CompatibilityForMigrationEnabled $true",
+    CompatibilityMode.DYNAMIC: "-CompatibilityForMigrationEnabled $true "
+    "-CompatibilityForMigrationMode CommonClusterFeatureSet",
+}
 _ABOUT = msg("Once, to turn the existing cluster into this design. The numbers of the changes are those of the plan.")
 
 
@@ -143,6 +151,17 @@ def _roles(step: PlanStep, dialect: Dialect) -> _Steps:
     yield replace(_main(step), commands=_role_commands(step, dialect))
 
 
+def _new_roles(step: PlanStep, dialect: Dialect) -> _Steps:
+    groups = _elements(step.after, step, ResourceGroup)
+    rows = [{"Role": quoted(group.name), "Name": quoted(step.after.name_of(group.vm))} for group in groups]
+    adding = "Add-ClusterVirtualMachineRole -VirtualMachine $Name -Name $Role"
+    command = RunbookCommand(repeated(rows, *unless_found("Get-ClusterGroup -Name $Role", adding)))
+    possible_owners, _preferred = _owner_commands(step)  # the role's properties include its preferred owners
+    commands = command, *_role_commands(step, dialect), possible_owners
+    main = _main(step, *commands, checks=[cmdlets.show_groups(groups)])
+    yield replace(main, points=(msg("First check that all files of each VM are on the cluster's storage."),))
+
+
 def _role_commands(step: PlanStep, dialect: Dialect) -> tuple[RunbookCommand, ...]:
     ids = set(step.ids)
     groups = tuple(group for group in step.after.groups if group.id in ids or group.vm in ids)
@@ -196,7 +215,43 @@ def _move_vms(step: PlanStep, dialect: Dialect) -> _Steps:
     yield replace(main, points=(*main.points, *points))
 
 
+def _compatibility(step: PlanStep, dialect: Dialect) -> _Steps:
+    """Hyper-V changes the setting only while a VM is off. A VM that was off stays off.
+
+    The commands are run by hand, since only a person can tell that a VM's applications answer again.
+    """
+    if not dialect.knows_hyper_v_cmdlets:
+        yield _main(step)
+        return
+    design = step.after
+    vms = [vm for node_id in step.ids for vm in design.vms_on(node_id) if vm.is_vm]
+    commands = []
+    for mode, alike in group_by(vms, lambda vm: compatibility_mode(design, vm)).items():
+        rows = [{"Name": quoted(vm.name), "Node": quoted(design.name_of(vm.node))} for vm in alike]
+        named = "-ComputerName $Node -Name $Name"
+        lines = (
+            f"$WasRunning = (Get-VM {named}).State -eq 'Running'",
+            *when("$WasRunning", f"Stop-VM {named}"),
+            f"Set-VMProcessor -ComputerName $Node -VMName $Name {_COMPATIBILITY_OPTIONS[mode]}",
+            *when("$WasRunning", f"Start-VM {named}", "$null = Read-Host -Prompt $Name"),
+        )
+        commands.append(RunbookCommand(repeated(rows, *lines), ("S73",), by_hand=True))
+    waiting = msg("The commands wait after each VM, and show its name. Press Enter when its applications answer.")
+    main = _main(step, *commands)
+    yield replace(main, notes=(*main.notes, waiting)) if commands else main
+
+
 # Storage
+
+
+def _resize(step: PlanStep, _dialect: Dialect) -> _Steps:
+    """A larger disk gives the VMs no room until its partition is extended too."""
+    main = _main(step)
+    luns = _elements(step.after, step, LunPair)
+    if larger := tuple(lun.name for lun in luns if lun.r1.size_gib > step.before.lun(lun.id).r1.size_gib):
+        extending = msg("Enlarge every copy of {names} on its storage, and then extend the partition.", names=larger)
+        main = replace(main, points=(*main.points, extending))
+    yield main
 
 
 def _resume_replication(step: PlanStep, dialect: Dialect) -> _Steps:
@@ -351,7 +406,11 @@ _BUILDERS: dict[Work, Callable[[PlanStep, Dialect], _Steps]] = {
     Work.QUORUM: _quorum,
     Work.TIMEOUTS: _timeouts,
     Work.ROLES: _roles,
+    Work.NEW_ROLE: _new_roles,
+    Work.MORE_OWNERS: _owners,
     Work.OWNERS: _owners,
+    Work.COMPATIBILITY: _compatibility,
+    Work.RESIZE: _resize,
     Work.MOVE_VMS: _move_vms,
     Work.SPREAD_VMS: _move_vms,
     Work.MIRROR: _mirror,

@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, msg_n, one_per_line, sentences, wi
 from designer.comparison.plan.dependencies import replaced_circuits
 from designer.comparison.plan.steps import ChangePlan, PlanStep, plan_of
 from designer.comparison.plan.work import Work
+from designer.comparison.summary.quotes import open_error_rows
 from designer.costs.bill import money_text, rough_total_text
 from designer.costs.pricing import PartCost
 from designer.editing.requirements.vms import with_workload_of
@@ -37,7 +38,6 @@ _OLD_RENT = msg(
     "deducted."
 )
 _ALWAYS_COMPARED = frozenset({RowId.SERVER, RowId.SITE})
-_COUNTED = ((msg("Design errors"), Severity.ERROR, Tone.BAD), (msg("Warnings"), Severity.WARNING, Tone.CAUTION))
 
 
 def changes_chapter(evidence: Evidence, today: AnalysedDesign) -> Section:
@@ -128,8 +128,9 @@ def _results_table(today: Assessment, planned: Assessment) -> Table:
         results = [table.overall(row_id) for table in tables]
         cells = [Cell(row.whole_result, STATUS_TONES[row.status]) if row else Cell("–") for row in results]
         rows.append((Cell(subjects[row_id], strong=True), *cells))
-    for title, severity, tone in _COUNTED:
-        counts = [sum(finding.severity is severity for finding in open_findings(variant)) for variant in variants]
+    errors = [len(open_error_rows(table_without_move(variant))) for variant in (today, planned)]
+    warnings = [sum(finding.severity is Severity.WARNING for finding in open_findings(variant)) for variant in variants]
+    for title, counts, tone in ((msg("Design errors"), errors, Tone.BAD), (msg("Warnings"), warnings, Tone.CAUTION)):
         if any(counts):
             rows.append(
                 (Cell(title, strong=True), *(Cell(str(count), tone if count else Tone.GOOD) for count in counts))

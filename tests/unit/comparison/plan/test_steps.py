@@ -25,6 +25,8 @@ from designer.model.storage.catalogue import STORAGE_REPLICA
 from designer.model.witness import WitnessKind
 from designer.planning.network.array_ports import array_ports
 from designer.planning.storage_choice import usual_choice
+from designer.runbook.dialect import dialect_of
+from designer.runbook.procedures.changing import change_procedure
 from tests.support.designs import changed, changed_all
 from tests.support.today import COPY_ID, TODAY_ID, edited, with_copy, with_today
 
@@ -276,3 +278,95 @@ def test_the_witness_moves_before_the_upgrades_if_todays_windows_can_use_it(old,
 
     assert (kinds.index(Work.WITNESS) < kinds.index(Work.WINDOWS)) is is_first
     assert kinds.index(Work.TIMEOUTS) > kinds.index(Work.WINDOWS)
+
+
+def runbook_text(today, design):
+    steps = change_procedure(plan_of(design, today), dialect_of(design)).steps
+    return "\n".join(command.text for step in steps for command in step.commands)
+
+
+def with_doubled_volume(design):
+    lun = design.luns[0]
+    larger = {side: getattr(lun, side).evolve(size_gib=2 * lun.r1.size_gib) for side in ("r1", "r2")}
+    return changed(design, "luns", lun.id, **larger)
+
+
+def test_a_full_volume_is_enlarged_at_once_although_its_new_mirror_waits_for_an_array():
+    project = edited(with_copy(), SetProperty(TODAY_ID, "array-s", "usable_gib", 40 * GIB))
+    today, copy = edited(project, SetProperty(COPY_ID, "array-s", "usable_gib", 50 * GIB)).designs
+    lun = today.luns[0]
+
+    steps = steps_of(changed(today, "luns", lun.id, r2=None, free_gib=1), with_doubled_volume(copy))
+
+    assert [step.work for step in steps] == [Work.RESIZE, Work.STORAGE, Work.MIRROR, Work.PROOF]
+    assert steps[0].group is StepGroup.NOW
+    assert [side.size_gib for side in steps[0].after.lun(lun.id).copies] == [2 * lun.r1.size_gib]
+
+
+def test_a_volume_whose_mirror_is_stopped_is_still_enlarged():
+    today, copy = with_copy().designs
+    copy = changed(with_doubled_volume(copy), "luns", today.luns[0].id, r2=None)
+
+    assert kinds_of(today, copy) == [Work.RESIZE, Work.STOP_MIRROR, Work.PROOF]
+
+
+def test_a_volume_that_moves_to_another_array_is_listed_with_its_new_size():
+    today, copy = with_copy().designs
+    lun = today.luns[0]
+    today = changed(today, "luns", lun.id, r1=lun.r1.evolve(size_gib=700), r2=None)
+    copy = changed(copy, "luns", lun.id, r1=lun.r2.evolve(size_gib=900), r2=None)
+
+    (move,) = (step for step in steps_of(today, copy) if step.work is Work.MOVE_VOLUME)
+
+    assert any(re.search(r"700.*900", str(line)) for line in move.details)
+
+
+def with_new_server_as_owner():
+    """Return Today, a copy whose first role may run on every server, a new one included, and that role."""
+    today, copy = edited(with_copy(), AddElement(COPY_ID, ElementKind.NODE, inside="site-s", wired=True)).designs
+    group = today.groups[0]
+    return today, changed(copy, "groups", group.id, possible_owners=tuple(node.id for node in copy.nodes)), group
+
+
+def test_todays_servers_become_owners_now_and_only_a_new_server_waits():
+    today, copy, group = with_new_server_as_owner()
+    today = changed(today, "groups", group.id, possible_owners=("p1", "p2"))
+
+    first, *_, last, _test = steps_of(today, copy)
+
+    assert (first.work, first.group, first.ids) == (Work.MORE_OWNERS, StepGroup.NOW, (group.id,))
+    assert today.name_of(group.vm) in str(first.title)
+    assert set(first.after.group_of(group.vm).possible_owners) == today.node_ids
+    assert (last.work, last.group) == (Work.OWNERS, StepGroup.AFTER_DELIVERY)
+    assert set(last.after.group_of(group.vm).possible_owners) == copy.node_ids
+
+
+def test_a_vm_becomes_a_clustered_role_before_the_new_server_arrives():
+    today, copy, group = with_new_server_as_owner()
+    today = today.evolve(groups=today.groups[1:])
+
+    first, *_, last = steps_of(today, copy)
+
+    assert (first.work, first.group, first.ids) == (Work.NEW_ROLE, StepGroup.NOW, (group.id,))
+    assert last.after.group_of(group.vm) == copy.group_of(group.vm)
+    assert f"Add-ClusterVirtualMachineRole -VirtualMachine '{today.name_of(group.vm)}'" in runbook_text(today, copy)
+    assert Work.REMOVE_ROLE in kinds_of(with_copy().today, today.evolve(is_today=False))
+
+
+def test_processor_compatibility_comes_before_the_move_that_needs_it():
+    def with_mixed_cpus(design, *, is_compatible):
+        older = changed_all(design, "nodes", cpu_family="Xeon E5-2600 v4", processor_compatibility=is_compatible)
+        return changed(older, "nodes", "p1", cpu_family="Xeon Gold 6500")
+
+    today, copy = with_copy().designs
+    vm = today.vms_on("p1")[0]
+    today = with_mixed_cpus(today, is_compatible=False)
+    copy = changed(with_mixed_cpus(copy, is_compatible=True), "vms", vm.id, node="s1")
+
+    compatibility, move, _test = steps_of(today, copy)
+
+    assert (compatibility.work, move.work) == (Work.COMPATIBILITY, Work.SPREAD_VMS)
+    assert vm.id in compatibility.outage.restarted
+    assert not move.outage
+    one_vm = r"foreach.*Stop-VM.*-CompatibilityForMigrationEnabled \$true.*Start-VM.*Read-Host"
+    assert re.search(one_vm, runbook_text(today, copy), re.DOTALL)

@@ -163,6 +163,17 @@ def test_implementation_of_a_change_is_its_list_with_the_cost():
     assert [block.name.rpartition("/")[2] for block in implementation.blocks] == ["conclusion", "changes", "results"]
 
 
+def test_the_options_and_the_results_count_the_same_design_errors():
+    """Today has two errors, but the missed requirement for memory already tells one of them."""
+    options, results = (
+        next(row for row in rows_of(chapters(COPY_ID)[title], name) if row[0] == "Design errors")
+        for title, name in (("Options considered", "comparison"), ("Implementation", "results"))
+    )
+
+    assert int(results[1]) > 0
+    assert results[1:3] == [re.sub(r"\D", "", cell) or "0" for cell in options[1:3]]
+
+
 def test_a_new_cluster_is_still_built_and_the_vms_move():
     assert rows_of(chapters(NEW_ID)["Implementation"], "waves")
 
