@@ -103,6 +103,11 @@ def worst_headroom(design: Design) -> Headroom | None:
 @memoize(same=is_same_to_rules)
 def on_site_headrooms(design: Design) -> tuple[Headroom, ...]:
     """Return what each node's failure leaves free at its own site; nothing unless its VMs must restart there."""
+    return on_site_headrooms_with(design, ())
+
+
+def on_site_headrooms_with(design: Design, freed: Container[str]) -> tuple[Headroom, ...]:
+    """Return :func:`on_site_headrooms` as they will be once the ``freed`` VMs may run on every node."""
     if not (design.is_stretched and design.requires_restart_on_site):
         return ()
     rooms: list[Headroom] = []
@@ -110,7 +115,7 @@ def on_site_headrooms(design: Design) -> tuple[Headroom, ...]:
     for site in design.sites:
         node_ids = ids(design.nodes_in(site.id))
         vms = [vm for node_id in node_ids for vm in design.vms_on(node_id)]
-        demands, vm_ids = demands_of(design, vms), frozenset(ids(vms))
+        demands, vm_ids = demands_of(design, vms, freed), frozenset(ids(vms))
         for lost in filter(placements.__contains__, node_ids):
             away = (load for node, load in placements[lost].loads if node.site != site.id)
             has_overflow = not vm_ids.isdisjoint(ids(chain(*away)))
@@ -217,13 +222,13 @@ def lacking_with_stranded_vms_mib(design: Design) -> float:
     return lacking_mib
 
 
-def headrooms_with_all_vms(design: Design) -> tuple[Headroom, ...]:
-    """Return the headroom after each loss, as it will be once the VMs that the loss strands have a copy."""
+def headrooms_with_all_vms(design: Design, freed: Container[str]) -> tuple[Headroom, ...]:
+    """Return the headroom after each loss once every VM has a copy, and the ``freed`` VMs may run on every node."""
     rooms = list(_after_losses(design))
     for placement in after_losses(design):
         if stranded := stranded_vms(design, placement):
             vms, off = chain(*_loads(design, placement), stranded), _without_memory(design, placement)
-            pools = pools_for_vms(design, ids(placement.survivors), vms)
+            pools = pools_for_demands(design, ids(placement.survivors), demands_of(design, vms, freed))
             rooms += (Headroom(placement.lost or "", pool, off, design.planned_growth_percent) for pool in pools)
     return tuple(rooms)
 

@@ -4,7 +4,7 @@ Possible owners and incompatible nodes confine some VMs to a subset of the nodes
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from copy import replace
 from math import ceil
 
@@ -101,12 +101,15 @@ def all_demands(design: Design) -> _Demands:
     return demands_of(design, design.vms)
 
 
-def demands_of(design: Design, vms: Iterable[VirtualMachine]) -> _Demands:
+def demands_of(design: Design, vms: Iterable[VirtualMachine], freed: Container[str] = ()) -> _Demands:
+    """The ``freed`` VMs count as if every node were their possible owner."""
     sums: defaultdict[frozenset[str], tuple[int, int, int, int]] = defaultdict(lambda: (0, 0, 0, 0))
     everywhere, refusing = design.node_ids, _refusing_nodes(design)
     for vm in vms:
         group, memory = design.group_of(vm.id), vm.memory
-        if group is None or not vm.luns:
+        if vm.id in freed:
+            hosts = everywhere
+        elif group is None or not vm.luns:
             hosts = frozenset((vm.node,))
         else:
             hosts = everywhere if group.hosts is None else group.hosts

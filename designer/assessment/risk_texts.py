@@ -219,4 +219,4 @@ def _also_down(effect: Effect) -> Iterator[Message]:
     if count := effect.unreachable_count:
         yield msg_n("{n} VM is unreachable.", "{n} VMs are unreachable.", count)
     if count := effect.waiting_count:
-        yield msg_n("Another {n} waits for an administrator.", "Another {n} wait for an administrator.", count)
+        yield msg_n("{n} VM waits for an administrator.", "{n} VMs wait for an administrator.", count)

@@ -20,6 +20,7 @@ from designer.assessment.review.cause import OpenFindings, Purchase, ReviewCause
 from designer.assessment.review.memory import memory_causes
 from designer.assessment.review.quorum import votes_cause, witness_cause
 from designer.assessment.review.replication import lagging_copy_cause, no_copy_cause
+from designer.assessment.review.tied_vms import not_clustered_cause, owners_cause, vms_to_free
 from designer.base.grouping import group_by
 from designer.base.ids import next_id
 from designer.base.memoize import memoize
@@ -42,14 +43,14 @@ _WORST_FIRST = (
     # Data is lost.
     *("BK01", "BK04", RowId.RANSOMWARE, "no-copy", "HR07", "lagging-copy"),
     # Some VMs stay off.
-    *("memory", _OTHER_SERIOUS, "SF02", "SF03", MISSING_VALUE, "CL26", "CL25"),
+    *("memory", "owners", "not-clustered", _OTHER_SERIOUS, "SF02", "SF03", MISSING_VALUE, "CL26", "CL25"),
     # Recovery is slow, or one part has no spare.
     *("QU23", "QU14", "ST17", "NE06", "NE10", "NE07", "NE08", "NE21", "MG04", "MG02", "memory-on-site"),
     _OTHER,
 )
 _NEED_NO_PURCHASE = (
     *("ST06", "ST10", "ST11", "ST19", "ST21", "ST35", "ST39", "ST50", "ST57", "ST58", "ST61", "HR11", "HR16", "HR17"),
-    *("CL08", "CL10", "CL11", "CL12", "CL13", "CL14", "CL16", "CL21", "CL22", "CL24", "CL25", "CL26", "CL30", "CL31"),
+    *("CL08", "CL11", "CL12", "CL13", "CL14", "CL16", "CL21", "CL22", "CL24", "CL25", "CL26", "CL30", "CL31"),
     *("CL32", "CL33", "CL35", "CL49", "QU03", "QU07", "QU10", "QU11", "QU12", "QU16", "QU17", "QU22", "QU23"),
     *("ME06", "ME13", "MG02", "MG08", "MG11", "NE01", "NE03", "NE04", "NE17", "NE18", "NE28", "NE29", "NE30"),
 )
@@ -70,8 +71,10 @@ def review_causes(today: Assessment) -> tuple[ReviewCause, ...]:
     table = judged_table(today if design is today.design else today.of_other_design(design))
     findings = OpenFindings(analyse(today.design, today.today))
 
-    shared = [take(design, findings) for take in (votes_cause, witness_cause, no_copy_cause, lagging_copy_cause)]
-    causes = [*filter(None, shared), *memory_causes(design, findings, table)]
+    freed = vms_to_free(design, findings)
+    takers = (votes_cause, witness_cause, no_copy_cause, lagging_copy_cause, owners_cause, not_clustered_cause)
+    shared = [take(design, findings) for take in takers]
+    causes = [*filter(None, shared), *memory_causes(design, findings, table, freed)]
     by_rule = group_by(findings.left, lambda finding: (finding.rule, finding.outage_cause))
     causes += (_of_one_rule(design, alike) for alike in by_rule.values())
     causes += _of_other_rows(table, {row_id for cause in causes for row_id in cause.row_ids})

@@ -1,15 +1,15 @@
 """Too little memory as a cause, with the memory that each server needs.
 
-The need counts the VMs that have no second copy yet, because the review also advises to replicate them. For example,
-two servers with 371 GiB between them must take VMs of 565 GiB and keep 10 % free. They lack 257 GiB, or 129 GiB each,
-which is rounded up to 160 GiB.
+The need counts the VMs that only the review's other remedies let fail over: those without a second copy, a clustered
+role or a possible owner at the other site. For example, two servers with 371 GiB between them must take VMs of 565 GiB
+and keep 10 % free. They lack 257 GiB, or 129 GiB each, which is rounded up to 160 GiB.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
 from math import ceil
 
 from designer.analysis.finding import Finding
-from designer.analysis.headroom import Headroom, headrooms_with_all_vms, on_site_headrooms
+from designer.analysis.headroom import Headroom, headrooms_with_all_vms, on_site_headrooms_with, worst_headroom
 from designer.analysis.outage_causes import Cause
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable
@@ -32,17 +32,22 @@ _RESTART_ELSEWHERE = SiteText(
 )
 
 
-def memory_causes(today: Design, findings: OpenFindings, table: RequirementTable) -> Iterator[ReviewCause]:
+def memory_causes(
+    today: Design, findings: OpenFindings, table: RequirementTable, freed: frozenset[str]
+) -> Iterator[ReviewCause]:
     """Yield the shortage that the VMs suffer, and then the one at a site which the other site makes up for.
 
-    They are one cause if they concern the same servers, so that no server is given memory twice.
+    They are one cause if they concern the same servers, so that no server is given memory twice. The ``freed`` VMs
+    are those that other remedies let fail over.
     """
     if has_unknown_memory(today):
         return
     missed = {row.id for row in table.rows if row.status is Status.MISSED and row.is_open_point}
     is_reported = RowId.MEMORY in missed or findings.has(*_MEMORY_RULES) or any(map(_lacks_memory, findings.left))
-    short = _short(today, headrooms_with_all_vms(today)) if is_reported else []
-    short_on_site = _short(today, on_site_headrooms(today)) if is_reported or RowId.SERVER in missed else []
+    # If the memory suffices today, any shortage comes from the other remedies, and no finding reports it yet.
+    is_reported = is_reported or (bool(freed) and not _short(today, filter(None, [worst_headroom(today)])))
+    short = _short(today, headrooms_with_all_vms(today, freed)) if is_reported else []
+    short_on_site = _short(today, on_site_headrooms_with(today, freed)) if is_reported or RowId.SERVER in missed else []
     if not _nodes_of(short).isdisjoint(_nodes_of(short_on_site)):
         short, short_on_site = short + short_on_site, []
 

@@ -17,14 +17,14 @@ from designer.model.unknowns import DECIDE_REPLICATION, unknowns_of
 from designer.planning.sizing.array_need import needed_gib
 from designer.resilience.evaluation.name_lists import named
 
-_NO_COPY_RULE = "ST05"
+NO_COPY_RULE = "ST05"
 _LIMITS_OF_SYNCHRONOUS = ("ST13", "ST14")
 
 
 def no_copy_cause(today: Design, findings: OpenFindings) -> ReviewCause | None:
     """Take the findings about volumes that exist at only one of two sites."""
     unmirrored = {lun.id for lun in today.luns if lun.r2 is None}
-    taken = findings.take_if(lambda found: found.rule == _NO_COPY_RULE and not unmirrored.isdisjoint(found.subjects))
+    taken = findings.take_if(lambda found: found.rule == NO_COPY_RULE and not unmirrored.isdisjoint(found.subjects))
     if not taken:
         return None
     subjects = {subject for finding in taken for subject in finding.subjects}

@@ -18,6 +18,7 @@ from designer.model.array import PairState
 from designer.model.era import Era
 from designer.model.node import NodeCondition
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.report.sections.story.explanations import every_day_explanation
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.votes import initial_votes
 from designer.resilience.evaluation.verdict import evaluate
@@ -37,6 +38,14 @@ def after(design, event):
 
 def without_witness(design):
     return design.evolve(witness=design.witness.evolve(is_failed=True))
+
+
+def test_the_explanation_of_a_normal_day_names_a_copy_that_is_out_of_date():
+    design = two_plus_two()
+    lun = next(lun for lun in design.luns if lun.r2)
+
+    assert lun.name not in str(every_day_explanation(design))
+    assert lun.name in str(every_day_explanation(changed(design, "luns", lun.id, state=PairState.SUSPENDED)))
 
 
 def test_a_node_that_is_down_has_no_vote():

@@ -19,7 +19,7 @@ from designer.assessment.mechanisms import (
     server_recovery,
     site_quorum,
 )
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.engine.kernel.timeline import Timeline
 from designer.infrastructure.storage.kind import StorageKind
 from designer.infrastructure.storage.kinds.active_active import ActiveActive
@@ -30,8 +30,10 @@ from designer.infrastructure.storage.kinds.stretched_pools import StretchedPools
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.two_clusters.clusters import clusters_of, is_single_host
 from designer.model.design import Design
+from designer.model.health import is_copy_behind
 from designer.model.scenario import ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind
+from designer.resilience.evaluation.name_lists import named
 
 _AT_OWN_SITE = msg(
     "The other servers miss its heartbeat, and the cluster restarts its VMs on those that remain at the same site. "
@@ -151,7 +153,19 @@ def every_day_explanation(design: Design) -> Message | None:
         case None:
             return None
     exception = msg("Some VMs are not copied in this way, and have their disks at one site only.")
-    return sentences(copying, exception if has_uncopied_vms(design) else None)
+    return sentences(copying, _stale_copies_text(design), exception if has_uncopied_vms(design) else None)
+
+
+def _stale_copies_text(design: Design) -> Message | None:
+    behind = [lun.id for lun in design.luns if is_copy_behind(lun)]
+    if not behind:
+        return None
+    return msg_n(
+        "At present, this does not hold for {volumes}, whose second copy is out of date.",
+        "At present, this does not hold for {volumes}, whose second copies are out of date.",
+        len(behind),
+        volumes=named(design, behind),
+    )
 
 
 def server_failure_explanation(design: Design, failure: Effect) -> Message | None:

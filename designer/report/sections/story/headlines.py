@@ -16,6 +16,7 @@ from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.worst_case_texts import event_name
 from designer.base.texts import Message, capitalised, msg, msg_n, with_full_stop
 from designer.base.units import duration_text, microseconds
+from designer.engine.kernel.timeline import RunOutcome
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
@@ -76,6 +77,8 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
     time = duration_text(microseconds(switch.downtime_s))
     if not switch.is_live:
         return msg("A planned failover to the other site loses no data, and stops a VM for up to {time}", time=time)
+    if variant.migration is not None and variant.migration.outcome is not RunOutcome.COMPLETED:
+        return msg("Only some VMs can be moved while they run")
     if switch.downtime_s < 1:  # milliseconds would overstate the estimate's precision
         moves = SiteText(
             msg("A running VM moves to the other site and pauses for under a second"),

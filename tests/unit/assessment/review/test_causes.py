@@ -17,7 +17,8 @@ from designer.model.node import NodeCondition
 from designer.model.note import Waiver
 from designer.model.storage.catalogue import STORAGE_REPLICA
 from designer.model.witness import WitnessKind
-from tests.support.designs import changed
+from designer.model.workload import VmMemory
+from tests.support.designs import changed, changed_all
 from tests.support.today import seeded_today, with_faults, with_today
 
 SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.release) for seed in range(10, 100))]
@@ -68,6 +69,46 @@ def test_a_smaller_site_gets_the_servers_that_it_lacks():
 
     assert len(after.nodes_in("site-s")) == 3
     assert "QU04" not in rules_of(after)
+
+
+def with_tied_vms(design):
+    """The primary site's largest VM may not leave it, and its smallest is no clustered role."""
+    at_primary = (vm for vm in design.vms if design.node(vm.node).site == "site-p")
+    smallest, *_, largest = sorted(at_primary, key=lambda vm: vm.memory.startup_mib)
+    owners = ("p1", "p2")
+    tied = changed(design, "groups", design.group_of(largest.id).id, possible_owners=owners, preferred_owners=owners)
+    return tied.evolve(groups=tuple(group for group in tied.groups if group.vm != smallest.id)), largest, smallest
+
+
+def test_a_vm_that_is_tied_to_its_place_has_one_cause_which_follows_lost_data():
+    today, pinned, unclustered = with_tied_vms(neglected())
+    causes = causes_of(today)
+
+    assert list(causes)[2:7] == ["no-copy", "lagging-copy", "memory", "owners", "not-clustered"]
+    assert {"SF01", "SF02"}.isdisjoint(causes)
+    assert causes["owners"].cost is UnsizedCost.NO_PURCHASE
+    assert pinned.name in str(causes["owners"].explanation)
+    assert unclustered.name in str(causes["not-clustered"].remedy)
+
+
+def test_the_advised_memory_is_the_same_as_after_the_vms_are_freed():
+    free = with_today(STORAGE_REPLICA).today
+    tied, _, _ = with_tied_vms(free)
+
+    assert str(causes_of(tied)["memory"].explanation) == str(causes_of(free)["memory"].explanation)
+    assert causes_of(tied)["memory"].cost.after.nodes == causes_of(free)["memory"].cost.after.nodes
+
+
+def test_memory_that_suffices_only_while_a_vm_is_tied_is_a_cause():
+    roomy = changed_all(with_today(STORAGE_REPLICA).today, "nodes", memory_mib=1024 * 1024)
+    _, largest, _ = with_tied_vms(roomy)
+    huge = changed(roomy, "vms", largest.id, memory=VmMemory(startup_mib=600 * 1024))
+    tied, _, _ = with_tied_vms(
+        changed(changed(huge, "nodes", "s1", memory_mib=400 * 1024), "nodes", "s2", memory_mib=400 * 1024)
+    )
+
+    assert "ME01" not in rules_of(tied)
+    assert "memory" in causes_of(tied)
 
 
 def test_synchronous_replication_is_not_advised_beyond_its_latency():

@@ -188,6 +188,7 @@ def test_the_chart_of_one_vm_does_not_hide_that_another_cannot_move():
     blocks = live_migration_section(variant_of(design)).blocks
 
     assert [type(block) for block in blocks] == [Paragraph, Paragraph, Figure, Callout]
+    assert "pauses" not in str(blocks[1].text)
 
 
 @pytest.mark.slow
