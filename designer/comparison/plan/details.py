@@ -98,7 +98,8 @@ def names_of(design: Design, ids: Sequence[str]) -> tuple[Message | str, ...]:
 
 
 def _is_shown(change: Altered) -> bool:
-    return change.path not in _SHOWN_BY_CABLES
+    """The free space that follows from a new size is no work, and nobody has measured it."""
+    return change.path not in _SHOWN_BY_CABLES and change.path != ("free_gib",)
 
 
 def _installed(task: PlanTask, before: Design, final: Design) -> Iterator[Message]:
