@@ -13,7 +13,12 @@ from designer.editing.commands.drawing import AddMediator, LinkSites, WireStorag
 from designer.editing.commands.elements import AddElement
 from designer.editing.layout.bounds import Box, boxes, members_of
 from designer.editing.quick_fixes import missing_parts
-from designer.editing.support.auto_storage import has_storage_at_both_sites, unlinked_arrays, vms_without_volume
+from designer.editing.support.auto_storage import (
+    has_all_volumes,
+    has_storage_at_both_sites,
+    unlinked_arrays,
+    vms_without_volume,
+)
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.site_pools import missing_pools
 from designer.editing.support.volumes import stores_at
@@ -137,7 +142,7 @@ def _vms(design: Design, count: int) -> NextStep:
 
 
 def _storage(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
-    is_done = is_replicated(design) and all(vm.luns for vm in design.vms)
+    is_done = is_replicated(design) and has_all_volumes(design)
     wiring, wire = None if is_done else WireStorage(design.id, words), msg("Set up the volumes and their replication")
     if not kind_for(platform_of(design).product).has_arrays:
         is_due = len({node.site for node in design.nodes}) == 2

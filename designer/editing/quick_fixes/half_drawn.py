@@ -10,6 +10,7 @@ from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.builder import FixBuilder, subjects_of_type
 from designer.editing.quick_fixes.storage import replicating_arrays
 from designer.editing.support.allowed_connections import are_connected
+from designer.editing.support.auto_storage import has_all_volumes
 from designer.infrastructure.storage.lookup import is_replicated
 from designer.model.array import Array, LunPair
 from designer.model.node import Node
@@ -22,7 +23,8 @@ from designer.planning.storage_plans import plan_of
 def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:
     """Add what the VMs need to have their data at both sites."""
     before = steps.design
-    if is_replicated(before) and all(vm.luns for vm in before.vms):
+    is_about_volumes = bool(subjects_of_type(steps, subjects, LunPair))
+    if is_replicated(before) and (is_about_volumes or has_all_volumes(before)):
         return None
     add_missing_nodes(steps, subjects)
     for adding in missing_parts.arrays(steps.design, steps.words):

@@ -4,6 +4,7 @@ from designer.base.texts import Message, msg
 from designer.editing.commands.drawing import WireStorage
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.builder import FixBuilder, MakeFix, first_of, set_all
+from designer.editing.quick_fixes.clustering import cluster_vms, move_to_volumes
 from designer.editing.quick_fixes.half_drawn import add_lan, add_local_paths, add_missing_nodes
 from designer.infrastructure.two_clusters.clusters import clusters_of
 from designer.model.workload import VirtualMachine
@@ -39,10 +40,10 @@ UNSTRETCHED_FIXES: dict[str, MakeFix | None] = {
     **dict.fromkeys(("QU02", "QU06", "QU08", "QU10", "MG03")),
     "QU01": _add_witness,
     "QU21": add_missing_nodes,
-    "ST05": _complete_storage,
-    "CL34": _complete_storage,
+    "ST05": first_of(move_to_volumes, _complete_storage),
+    "CL34": first_of(move_to_volumes, _complete_storage),
     "ST35": first_of(add_local_paths, _complete_storage),
-    "SF01": first_of(_complete_storage, _add_witness),
+    "SF01": first_of(cluster_vms, _complete_storage, _add_witness),
     "HR01": first_of(add_missing_nodes, add_lan),
     "HR05": _complete_storage,
     "HR07": _replicate,

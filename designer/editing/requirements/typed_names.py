@@ -18,7 +18,7 @@ from designer.editing.commands.properties import with_setting
 from designer.editing.requirements.out_of_date import brought_up_to_date
 from designer.editing.requirements.primary_site import reversed_designs
 from designer.editing.support.lookups import with_element
-from designer.editing.support.new_elements import WITNESS_NAMES
+from designer.editing.support.witness_name import WITNESS_NAMES
 from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.array import Array, LunPair
 from designer.model.design import Design

@@ -179,12 +179,24 @@ def _with_volumes_for(design: Design, vms: Iterable[VirtualMachine]) -> Design:
 
 
 def vms_without_volume(design: Design) -> list[VirtualMachine]:
-    """Return the VMs and roles that have no disk that they can use."""
+    """Return the VMs and roles that have no disk that they can use, and are to get one."""
     return [
         vm
         for vm in design.vms
         if all(is_out_of_reach(design, design.lun(key), design.node(vm.node).site) for key in vm.luns)
+        and not stays_without_volume(design, vm)
     ]
+
+
+def stays_without_volume(design: Design, vm: VirtualMachine) -> bool:
+    """Whether a cluster in service has the VM outside its volumes. Only an edit of that VM moves its disks."""
+    is_recorded_so = design.is_in_service and not vm.luns and is_fixed(vm, ValueKind.VOLUMES)
+    return is_recorded_so and any(other.luns for other in design.vms)
+
+
+def has_all_volumes(design: Design) -> bool:
+    """Whether no VM or role waits for a volume."""
+    return all(vm.luns or stays_without_volume(design, vm) for vm in design.vms)
 
 
 def with_volumes_following(design: Design, vm_ids: Collection[str]) -> Design:

@@ -11,6 +11,7 @@ from designer.editing.layout.settling import kept_apart, kept_still
 from designer.editing.layout.shifting import pinned
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.variant_labels import with_following_label
+from designer.editing.support.witness_name import with_following_witness_name
 from designer.editing.undo.command import refusal
 from designer.model.defaults.names import box_name, mediator_title
 from designer.model.design import COLLECTION_TYPES, Design, Element
@@ -43,6 +44,7 @@ def in_design(
     """
     before = project.design(design_id)
     changed = with_following_network(before, editing_of(change(before)).settled(before))
+    changed = with_following_witness_name(before, changed, project.today)
     after = kept_apart(before, pinned(before, changed)) if rearranges else kept_still(before, changed, dragged)
     if after is before or after == before:
         return project

@@ -22,6 +22,7 @@ from designer.editing.support.naming import (
     workload_number,
 )
 from designer.editing.support.volumes import fitted_lun, is_shared, shared_volume, volume_loads
+from designer.editing.support.witness_name import WITNESS_NAMES
 from designer.editing.undo.command import refusal
 from designer.infrastructure.storage.lookup import kinds_of
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair, ReplicationLicence
@@ -59,11 +60,6 @@ class ElementKind(StrEnum):
     BOX = "box"
 
 
-WITNESS_NAMES = {
-    WitnessKind.FILE_SHARE: "File share witness",
-    WitnessKind.DISK: "Witness disk",
-    WitnessKind.CLOUD: "Cloud witness",
-}
 _ROLE_PREFIXES = {WorkloadKind.FILE_SERVER: "FS", WorkloadKind.SQL_SERVER: "SQL", WorkloadKind.GENERIC_SERVICE: "SVC"}
 QUORUM_MODES = {
     WitnessKind.FILE_SHARE: QuorumMode.NODE_AND_FILE_SHARE,

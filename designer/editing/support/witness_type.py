@@ -2,8 +2,9 @@
 
 from designer.editing.layout.spacing import with_free_positions
 from designer.editing.support.auto_wiring import with_witness_paths
-from designer.editing.support.new_elements import QUORUM_MODES, WITNESS_NAMES
+from designer.editing.support.new_elements import QUORUM_MODES
 from designer.editing.support.removal import without
+from designer.editing.support.witness_name import WITNESS_NAMES, names_location
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
@@ -15,7 +16,7 @@ def following_witness_type(design: Design, old: Witness) -> Design:
     witness, quorum = design.witness, design.cluster.quorum
     if witness is None or witness.kind is old.kind:
         return design
-    if witness.name == WITNESS_NAMES[old.kind]:
+    if witness.name == WITNESS_NAMES[old.kind] or names_location(design, old):
         witness = witness.evolve(name=WITNESS_NAMES[witness.kind])
     if quorum.mode is QUORUM_MODES[old.kind]:
         quorum = quorum.evolve(mode=QUORUM_MODES[witness.kind])
