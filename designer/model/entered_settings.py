@@ -24,8 +24,17 @@ def with_entered(design: Design, *paths: str) -> Design:
     entered = []
     for path in ADVISED_SETTINGS:
         read = attrgetter(path)
-        if path in (*paths, *cluster.entered_settings) and read(cluster) != read(_WINDOWS_DEFAULTS):
+        if path in cluster.entered_settings and path == RESILIENCY_PERIOD:
+            entered.append(path)  # also at Windows' default, which the documents would otherwise call an assumption
+        elif path in (*paths, *cluster.entered_settings) and read(cluster) != read(_WINDOWS_DEFAULTS):
             entered.append(path)
     if tuple(entered) == cluster.entered_settings:
         return design
     return design.evolve(cluster=cluster.evolve(entered_settings=tuple(entered)))
+
+
+def with_collected_period(design: Design) -> Design:
+    """Record that the resiliency period was read from the cluster, even if it is Windows' default."""
+    known = {RESILIENCY_PERIOD, *design.cluster.entered_settings}
+    entered = tuple(path for path in ADVISED_SETTINGS if path in known)
+    return design.evolve(cluster=design.cluster.evolve(entered_settings=entered))

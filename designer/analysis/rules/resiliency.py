@@ -7,6 +7,7 @@ from designer.analysis.rule import EVERY_ERA, Observation, Rule, eras_before
 from designer.base.texts import msg, sentences
 from designer.base.units import US_PER_S
 from designer.model.design import Design
+from designer.model.entered_settings import RESILIENCY_PERIOD
 from designer.model.era import Era
 from designer.model.policy import ResiliencySettings
 from designer.model.reference.limits import STRETCHED_PERIOD_S
@@ -14,7 +15,9 @@ from designer.resilience.cluster.isolation import isolation_us
 
 
 def assumes_default_period(design: Design) -> bool:
-    """Whether a cluster that exists waits for Windows' default, which it has unless somebody entered another period."""
+    """Whether a cluster that exists waits for Windows' default only because no period was entered or collected."""
+    if RESILIENCY_PERIOD in design.cluster.entered_settings:
+        return False
     return design.is_in_service and isolation_us(design) == ResiliencySettings().period_s * US_PER_S
 
 

@@ -16,7 +16,7 @@ from designer.base.texts import ENGLISH
 from designer.base.units import memory_text
 from designer.editing.requirements.first_sizing import superseded_remarks
 from designer.editing.requirements.imported_texts import english_wordings, is_source
-from designer.editing.today.imported_description import is_as_imported
+from designer.editing.support.imported_description import is_as_imported
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.era import facts

@@ -30,16 +30,18 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.link import Network, NetworkRole, WitnessPath
 from designer.model.mediator import Mediator
-from designer.model.node import Nic, Node
+from designer.model.node import CpuVendor, Nic, Node
 from designer.model.note import Note
 from designer.model.policy import QuorumMode
 from designer.model.pool import StoragePool
 from designer.model.products import products_of
+from designer.model.reference.cpu_generations import CpuOrder, cpu_order, suits_windows_version
 from designer.model.set_values import set_in_all
 from designer.model.site import Site, SiteRole
 from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
+from designer.planning.arithmetic.hardware import cpu_families, usual_hardware_era
 from designer.planning.arithmetic.packing import owners_by_turn
 from designer.planning.network.traffic import default_networks
 
@@ -60,6 +62,7 @@ class ElementKind(StrEnum):
     BOX = "box"
 
 
+_PRESENT_AMD_FAMILY = "EPYC Turin"
 _ROLE_PREFIXES = {WorkloadKind.FILE_SERVER: "FS", WorkloadKind.SQL_SERVER: "SQL", WorkloadKind.GENERIC_SERVICE: "SVC"}
 QUORUM_MODES = {
     WitnessKind.FILE_SHARE: QuorumMode.NODE_AND_FILE_SHARE,
@@ -93,12 +96,24 @@ def new_node(design: Design, site: Site, name: str) -> Node:
         nics = tuple(Nic(network=network.id) for network in design.networks)
         return Node(id=new_id, name=wanted, site=site.id, nics=nics)
     model_node = model_node.without_addresses().evolve(set_values=set_in_all(design.nodes_in(model_node.site)))
+    model_node = _as_sold_today(design, model_node)
     return model_node.evolve(id=new_id, name=wanted, site=site.id, votes=1, owned=False)
+
+
+def _as_sold_today(design: Design, node: Node) -> Node:
+    """A server that is bought for a cluster in service has a present CPU of the same vendor, not its neighbour's."""
+    if not (design.changes_today and node.owned):
+        return node
+    era = usual_hardware_era(node.os)
+    family = cpu_families(era)[0] if node.cpu_vendor is CpuVendor.INTEL else _PRESENT_AMD_FAMILY
+    set_values = tuple(kind for kind in node.set_values if kind is not ValueKind.CPU_FAMILY)
+    bought = node.running(node.os, era).evolve(cpu_family=family, cpu_year=None, preset="", set_values=set_values)
+    return bought if cpu_order(bought, node) is CpuOrder.NEWER and suits_windows_version(bought) else node
 
 
 def node_like(design: Design, original: Node, new: Node) -> Node:
     """Give a new node the hardware and the set values of the original, which may come from another design."""
-    node = original.evolve(id=new.id, name=new.name, site=new.site, owned=False)
+    node = _as_sold_today(design, original).evolve(id=new.id, name=new.name, site=new.site, owned=False)
     if ValueKind.VOTE not in original.set_values:
         node = node.evolve(votes=new.votes)
 

@@ -4,7 +4,7 @@ An import names a witness by its share's path, its cloud account or its cluster 
 another place is no longer that share, account or disk.
 """
 
-from designer.editing.today.imported_description import is_as_imported
+from designer.editing.support.imported_description import is_as_imported
 from designer.model.design import Design
 from designer.model.witness import Witness, WitnessKind
 

@@ -4,8 +4,8 @@ Today is never generated: its equipment is owned, and its sizes, placement and v
 entered is not known. The links' latency stays automatic, which is how the documents know that it is assumed.
 """
 
+from designer.editing.support.imported_description import is_as_imported
 from designer.editing.support.lookups import with_element
-from designer.editing.today.imported_description import is_as_imported
 from designer.infrastructure.storage.racks import site_to_prefer
 from designer.model.array import Array
 from designer.model.design import Design, Element
@@ -142,7 +142,8 @@ def _without_advice(old: Design | None, new: Design) -> Design:
         return new
     cluster, entered = new.cluster, new.cluster.entered_settings
     # Another Windows version can also replace a period that was entered before this edit.
-    if RESILIENCY_PERIOD not in entered or platform_of(old).era is not platform_of(new).era:
+    had_default = old.cluster.resiliency.period_s == ResiliencySettings().period_s
+    if RESILIENCY_PERIOD not in entered or had_default or platform_of(old).era is not platform_of(new).era:
         cluster = cluster.evolve(resiliency=cluster.resiliency.with_fields_of(old.cluster.resiliency, ("period_s",)))
     if DNS_TTL not in entered:
         access_point = cluster.access_point.with_fields_of(old.cluster.access_point, ("host_record_ttl_s",))

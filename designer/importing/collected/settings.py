@@ -7,7 +7,7 @@ from designer.importing.collector_file import ISOLATION, TRANSPORTS, CollectedPr
 from designer.importing.names import short_name
 from designer.model.addresses import extract_addresses
 from designer.model.design import Design
-from designer.model.entered_settings import DNS_TTL, RESILIENCY_PERIOD, with_entered
+from designer.model.entered_settings import DNS_TTL, RESILIENCY_PERIOD, with_collected_period, with_entered
 from designer.model.node import Edition, HostSize, Node, NodeCondition, edition_in
 from designer.model.policy import MigrationSettings, QuorumMode
 from designer.model.readings import with_readings
@@ -64,6 +64,8 @@ def with_collected_settings(design: Design, matched: MatchedCluster) -> Design:
         witness=design.witness and _witness(design, design.witness, matched),
         nodes=tuple(_node(node, matched) for node in design.nodes),
     )
+    if seen.number("ResiliencyDefaultPeriod") == cluster.resiliency.period_s:
+        design = with_collected_period(design)
     return with_entered(design, RESILIENCY_PERIOD, DNS_TTL)
 
 

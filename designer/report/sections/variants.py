@@ -9,6 +9,7 @@ from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.graphics.whole_names import cut_texts
+from designer.editing.support.imported_description import printed_description
 from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.design import Design
 from designer.model.labels.choice_labels import name_of_choice
@@ -85,7 +86,7 @@ def _smallest_print(scene: Scene, height: float) -> float:
 
 def _landscape_scale(variant: AnalysedDesign, text_room: float) -> float:
     """Return the scale at which the diagram fits a landscape page with the description and ``text_room`` points."""
-    lines = min(_MOST_LINES, max(1, ceil(len(variant.design.description) / _CHARACTERS_PER_LINE)))
+    lines = min(_MOST_LINES, max(1, ceil(len(printed_description(variant.design)) / _CHARACTERS_PER_LINE)))
     room = LANDSCAPE.room_height - text_room - lines * _LINE
     scene = variant.diagram_in(LANDSCAPE.room_width, room, legend=True)
     return min(fitting_scale(scene.bounds, LANDSCAPE.room_width, room), 1.0)
@@ -94,8 +95,8 @@ def _landscape_scale(variant: AnalysedDesign, text_room: float) -> float:
 def _variant(variant: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Block, ...]:
     design = variant.design
     parts: list[Block] = []
-    if design.description:
-        parts.append(Paragraph(design.description, name="description"))
+    if description := printed_description(design):
+        parts.append(Paragraph(description, name="description"))
     elif design.nodes:
         parts.append(Paragraph(writer_of(design).phrases(design).extent, name="extent"))
     if not brief:

@@ -13,6 +13,7 @@ from msgspec import Struct
 from designer.base.frozen import Frozen
 from designer.base.texts import Message, msg
 from designer.editing.requirements.imported_texts import is_source
+from designer.editing.support.imported_description import is_as_imported, starts_with_import
 from designer.editing.support.text_bases import (
     REASON_PLACE,
     chapter_place,
@@ -62,7 +63,7 @@ def typed_texts(project: Project) -> list[TypedText]:
     found += _cost_names(project.prices.named_costs, ("prices",))
     for index, design in enumerate(project.designs):
         path = ("designs", index)
-        found += _description(design, path)
+        found += _description(project, design, path)
         found += [replace(text, design_ids=(design.id,)) for text in _variant_texts(design, path)]
 
     by_key: dict[str, TypedText] = {}
@@ -161,7 +162,10 @@ def _cost_names(costs: tuple[NamedCost, ...], path: FieldPath) -> Iterator[Typed
             yield from _Place("costs", field_label("named_costs")).texts(cost, (*path, "named_costs", index), "name")
 
 
-def _description(design: Design, path: FieldPath) -> Iterator[TypedText]:
+def _description(project: Project, design: Design, path: FieldPath) -> Iterator[TypedText]:
+    is_translated = any(entry.text == design.description for entry in project.document.translations)
+    if is_as_imported(design) or (is_translated and starts_with_import(design.description)):
+        return
     place = _Place(f"description:{design.id}", msg("Description of {label}", label=design.label))
     yield from place.texts(design, path, "description")
 

@@ -430,6 +430,7 @@ def test_a_collected_cluster_becomes_today_unless_the_user_chooses_otherwise(win
         "Format": "geocluster/inventory/2",
         "Nodes": [{"Name": name, "NodeWeight": 1} for name in hosts],
         "Hosts": [{"Name": name, "MemoryCapacity": 64 << 30} for name in hosts],
+        "Cluster": [{"Name": "CL01"}],
         "VMs": [vm],
     }
     path = tmp_path / "hyper-v.json"
@@ -438,7 +439,9 @@ def test_a_collected_cluster_becomes_today_unless_the_user_chooses_otherwise(win
     controller.adopt(Project(), None)
 
     dialog = drop(window, path)
-    for _ in range(3):
+    assert dialog.stack.currentWidget() is dialog.selection
+    assert dialog.selection.clusters.topLevelItem(0).text(0) == "CL01"
+    for _ in range(2):
         QTest.mouseClick(dialog.next, LEFT)
 
     assert [node.name for node in controller.project.today.nodes] == list(hosts)

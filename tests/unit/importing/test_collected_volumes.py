@@ -4,12 +4,15 @@ import json
 
 import pytest
 
+from designer.analysis.rules.resiliency import assumes_default_period
+from designer.editing.today.record import as_today
 from designer.importing.draft import ImportOptions
 from designer.importing.formats import read
 from designer.importing.parsing.contents import Contents
 from designer.importing.readers.collector import installed_mib
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
+from designer.model.era import Era
 from designer.model.unknowns import Unknown, has_unknown_failover, unknowns_of
 
 GIB = 2**30
@@ -90,3 +93,11 @@ def test_a_virtual_adapter_does_not_give_the_host_its_speed() -> None:
 )
 def test_memory_is_rounded_to_what_is_installed(reported_gib: float, installed_gib: int) -> None:
     assert installed_mib(round(reported_gib * 1024)) == installed_gib * 1024
+
+
+@pytest.mark.parametrize(("properties", "is_assumed"), [({"ResiliencyDefaultPeriod": 240}, False), ({}, True)])
+def test_a_resiliency_period_that_was_read_is_no_assumption(properties, is_assumed):
+    design = imported({}, Cluster=[{"Name": "CL01", **properties}])
+    nodes = tuple(node.running(Era.W2022) for node in design.nodes)
+
+    assert assumes_default_period(as_today(design.evolve(nodes=nodes))) is is_assumed

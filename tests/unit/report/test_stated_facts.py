@@ -6,11 +6,13 @@ from designer.assessment.assess import Assessment
 from designer.assessment.targets import capacity_checks
 from designer.editing.requirements.imported_texts import is_source
 from designer.importing.formats import FORMATS
+from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.chapter import Chapter
 from designer.report.content import Section
 from designer.report.sections.hld.servers import servers_section, workload_table
 from designer.report.stated_facts import printed_entries, stated_facts
+from designer.report.wording.typed_texts import typed_texts
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.documents import registers_beside
 from tests.support.old_files import with_sentences
@@ -119,3 +121,13 @@ def test_what_an_import_assumed_for_its_own_variant_is_not_printed_for_another()
     project = with_sentences(imported, (text, "–")).evolve(designs=(imported, proposed))
 
     assert [len(printed_entries(project, design)) for design in project.designs] == [1, 0]
+
+
+@pytest.mark.parametrize(
+    ("description", "is_own"), [("Imported from CSV: 0 hosts and 45 VMs.", False), ("Built in 2019.", True)]
+)
+def test_an_imports_description_is_neither_printed_nor_the_architects_text(description, is_own):
+    project = Project(designs=(loaded(0, None).evolve(description=description),))
+
+    assert (description in [typed.text for typed in typed_texts(project)]) is is_own
+    assert (description in printed(project)) is is_own

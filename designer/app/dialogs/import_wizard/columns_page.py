@@ -87,9 +87,8 @@ class ColumnsPage(QWidget):
         self._lay_out()
 
     def _lay_out(self) -> None:
-        sheets = layouts.column(
-            section_head(self._context, msg("Sheets")), self.sheets, self._encoding_field, spacing=4
-        )
+        self._sheets_head = section_head(self._context, msg("Sheets"))
+        sheets = layouts.column(self._sheets_head, self.sheets, self._encoding_field, spacing=4)
         unused = layouts.column(section_head(self._context, msg("Not used")), self.unused, spacing=4)
         self._unused_field = layouts.container(unused)
         tiers = layouts.row(plain_label(self._context, msg("Tiers from column")), grows(self.tiers), spacing=8)
@@ -142,7 +141,8 @@ class ColumnsPage(QWidget):
             self.sheets.setCurrentItem(first)
         else:
             self._show_sheet()
-        self.grid.setVisible(bool(rows))
+        for part in (self.grid, self._sheets_head, self.sheets):
+            part.setVisible(bool(rows))
         headings = [self._cell(text) for text in (msg("Type"), msg("Name"), msg("Reason skipped"))]
         self.unused.facts.show(headings, [FactRow(tuple(map(self._cell, texts))) for texts in _unused(source)])
         self.unused.set_widths((80, 140, 0), stretch=2)

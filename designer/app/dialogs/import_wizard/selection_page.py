@@ -110,8 +110,10 @@ class SelectionPage(QWidget):
         self._left_clusters = {name for name in self._names if not self._cluster_ticks.get(name, name not in clusters)}
         self._left_vms = {vm.name for vm in estate.machines if not self._vm_ticks.get(vm.name, vm.name not in vms)}
         text, number = self._context.text, self._context.translator.number
+        # The collector's file names its cluster once, and not for each VM.
+        unnamed = (estate.collected and estate.collected.name) or text(msg("no cluster"))
         rows = [
-            FactRow((FactCell(name or text(msg("no cluster")), hint=name), FactCell(number(count))), name)
+            FactRow((FactCell(name or unnamed, hint=name), FactCell(number(count))), name)
             for name, count in self._names.items()
         ]
         self.clusters.show_rows(rows, self._left_clusters)

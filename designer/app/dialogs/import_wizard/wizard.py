@@ -234,20 +234,26 @@ class ImportWizard(Wizard):
         self.existing.shapes.show_shapes(source.shapes)
         self._show_selection()
         if is_first and source.reading is not None:
-            if not (self._must_update or (source.estate and source.estate.machines)):
-                self.as_they_are.setChecked(True)
-            elif not self._must_update and self._is_of_another_client(source):
-                self.start_separate_project()
-            elif self.updating.isChecked() and not self._needs_checking(source):
-                self.steps.setCurrentRow(SELECTION if self.selection.is_empty else TARGET)
-            if source.is_collected_cluster and not self.updating.isChecked():
-                self._offer_today()
+            self._choose_start(source)
         if self._is_drawing:
             self.steps.hide()
             self.steps.setCurrentRow(TARGET)
         self._update()
         if is_first:
             self._focus_page()
+
+    def _choose_start(self, source: ImportSource) -> None:
+        """Choose the kind of import and the first page that suit the file."""
+        if not (self._must_update or (source.estate and source.estate.machines)):
+            self.as_they_are.setChecked(True)
+        elif not self._must_update and self._is_of_another_client(source):
+            self.start_separate_project()
+        elif self.updating.isChecked() and not self._needs_checking(source):
+            self.steps.setCurrentRow(SELECTION if self.selection.is_empty else TARGET)
+        if source.is_collected_cluster and not self.updating.isChecked():
+            self._offer_today()
+        if self.steps.currentRow() == COLUMNS and self._has_nothing_to_check(source):
+            self.steps.setCurrentRow(SELECTION)
 
     def _offer_today(self) -> None:
         """A collected cluster is most often imported to be reviewed. A project's present Today is not replaced."""
@@ -258,6 +264,13 @@ class ImportWizard(Wizard):
         """Whether the first page has a question or a guessed encoding, so that an update must not skip it."""
         has_questions = source.estate is not None and bool(source.estate.open_questions or self._unanswered())
         return has_questions or source.encoding_note is not None
+
+    def _has_nothing_to_check(self, source: ImportSource) -> bool:
+        """Whether the file is the collector's, which has no columns, and the first page would list nothing else."""
+        estate = source.estate
+        if estate is None or estate.collected is None or not estate.machines:
+            return False
+        return not self._needs_checking(source) and not self.columns.unused.facts.rows
 
     def _is_of_another_client(self, source: ImportSource) -> bool:
         """Whether the project was imported too, and has none of this inventory's VMs."""

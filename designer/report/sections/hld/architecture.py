@@ -10,6 +10,7 @@ from designer.base.texts import Message, msg, msg_n, with_commas, with_label, wi
 from designer.base.units import memory_text
 from designer.costs.equipment_titles import model_text
 from designer.costs.materials import arrays
+from designer.editing.support.imported_description import printed_description
 from designer.infrastructure.storage.selection import enabler_pairs
 from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.design import Design
@@ -38,7 +39,7 @@ def architecture_section(
 ) -> Section:
     """Describe the design, and name its open and accepted findings."""
     design = variant.design
-    description = design.description
+    description = printed_description(design)
     blocks: list[Block] = [Paragraph(description, name="description")] if with_description and description else []
     if design.nodes:
         writer = writer_of(design)

@@ -7,7 +7,7 @@ from math import ceil
 from designer.base.texts import Message, msg, sentences, with_full_stop
 from designer.comparison.summary.key_rows import ALIKE_TITLE
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
-from designer.editing.today.imported_description import is_as_imported
+from designer.editing.support.imported_description import printed_description
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table
@@ -117,4 +117,4 @@ def _costs(evidence: Evidence) -> Iterator[Block]:
 def _description(evidence: Evidence, design: Design) -> str:
     """A description that all variants share, or an import's count of what it read, says nothing about this one."""
     is_shared = all(other.design.description == design.description for other in evidence.designs)
-    return "" if is_shared or is_as_imported(design) else design.description
+    return "" if is_shared else printed_description(design)

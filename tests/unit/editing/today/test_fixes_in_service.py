@@ -91,3 +91,12 @@ def test_correcting_where_todays_share_is_keeps_its_path(project):
     corrected = edited(project, SetProperty(TODAY_ID, project.today.witness.id, "site", "site-s"))
 
     assert {design.witness.name for design in corrected.designs} == {SHARE}
+
+
+def test_a_server_that_is_added_has_a_present_cpu(project):
+    old_cpu = "Intel(R) Xeon(R) CPU E5-2650 v4"
+    project = edited(project, *(SetProperty(TODAY_ID, node_id, "cpu_family", old_cpu) for node_id in ("s1", "s2")))
+
+    copy = edited(project, AddElement(project.designs[1].id, ElementKind.NODE, inside="site-s", wired=True)).designs[1]
+
+    assert [node.cpu_family for node in copy.nodes_in("site-s")] == [old_cpu, old_cpu, "Xeon Gold 6500"]
