@@ -4,17 +4,20 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.assessment.targets import capacity_checks
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.requirements.imported_texts import is_source
 from designer.importing.formats import FORMATS
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.chapter import Chapter
 from designer.report.content import Section
+from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.servers import servers_section, workload_table
 from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.wording.typed_texts import typed_texts
 from tests.support.designs import changed, changed_all, with_settings
-from tests.support.documents import registers_beside
+from tests.support.documents import gather, registers_beside
 from tests.support.old_files import with_sentences
 from tests.support.plain_texts import plain
 from tests.support.shipped import gathered
@@ -130,4 +133,5 @@ def test_an_imports_description_is_neither_printed_nor_the_architects_text(descr
     project = Project(designs=(loaded(0, None).evolve(description=description),))
 
     assert (description in [typed.text for typed in typed_texts(project)]) is is_own
-    assert (description in printed(project)) is is_own
+    section = architecture_section(gather(project, ENGLISH, BundledRuler()).chosen, with_description=True)
+    assert (description in [getattr(block, "text", None) for block in section.blocks]) is is_own
