@@ -34,7 +34,8 @@ _AFTER: dict[Work, frozenset[Work]] = {
     Work.REINSTALL: frozenset({Work.ORDER}),
     Work.NEW_SERVER: _OF_WINDOWS | {Work.ARCHITECTURE},
     Work.TIMEOUTS: _OF_WINDOWS,  # their defaults, and some of the settings themselves, come with the version
-    Work.TAKE_VOTES: frozenset({Work.NEW_SERVER, Work.MOVE_SERVER, Work.GIVE_VOTES}),
+    # With fewer votes, the old witness could become a single point of failure.
+    Work.TAKE_VOTES: frozenset({Work.NEW_SERVER, Work.MOVE_SERVER, Work.GIVE_VOTES, Work.WITNESS, Work.REPAIR_WITNESS}),
     **dict.fromkeys(_MOVING_VMS, frozenset({Work.MORE_OWNERS})),
     Work.OWNERS: _MOVING_VMS | {Work.MORE_OWNERS, Work.NEW_ROLE},
     Work.SAN_PROTOCOL: frozenset({Work.NEW_NETWORK_PART, Work.NETWORK, Work.SERVER}),

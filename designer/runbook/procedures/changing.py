@@ -197,8 +197,11 @@ def _move_vms(step: PlanStep, dialect: Dialect) -> _Steps:
     before, after = step.before, step.after
     vms = _elements(after, step, VirtualMachine)
     points = []
-    if any(vm.luns != before.vm(vm.id).luns for vm in vms):
+    with_new_disks = [vm for vm in vms if vm.luns != before.vm(vm.id).luns]
+    if any(before.group_of(vm.id) for vm in with_new_disks):
         points.append(msg("First move the disks: in Failover Cluster Manager, choose Move, Virtual Machine Storage."))
+    if without_role := tuple(vm.name for vm in with_new_disks if before.group_of(vm.id) is None):
+        points.append(msg("First move the disks of {names} with Hyper-V Manager.", names=without_role))
     commands = list(_owner_commands(step))
     moving = [vm for vm in vms if vm.node != before.vm(vm.id).node]
     for node in after.nodes:

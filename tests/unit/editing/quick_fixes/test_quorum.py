@@ -3,9 +3,13 @@
 from designer.editing.fixes import fix_for
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.policy import QuorumMode
+from designer.model.storage.catalogue import STORAGE_REPLICA
+from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.builders import project_of
 from tests.support.designs import changed, sound, with_settings
+from tests.support.today import with_today
 
 
 def fixed(design: Design, rule: str) -> Design:
@@ -38,3 +42,16 @@ def test_no_fix_moves_the_witness_to_the_third_site_where_it_is_lost_with_nodes(
     design = changed(changed(sound(), "nodes", "p2", site="site-w"), "nodes", "s2", site="site-w")
 
     assert fix_for(project_of(design), design.id, "QU02", ("witness", "site-w")) is None
+
+
+def test_in_a_cluster_that_exists_a_lost_vote_returns_and_the_witness_goes_to_the_cloud():
+    today = with_today(STORAGE_REPLICA).today
+    share = today.witness.evolve(kind=WitnessKind.FILE_SHARE, site="site-p", hosted_by=today.vms_on("p1")[0].id)
+    today = with_settings(today.evolve(witness=share), "quorum", mode=QuorumMode.NODE_AND_FILE_SHARE)
+    today = changed(today, "nodes", "s2", votes=0)
+
+    cured = fixed(fixed(today, "QU02"), "QU04")
+
+    assert [node.votes for node in cured.nodes] == [1, 1, 1, 1]
+    assert (cured.witness.kind, cured.witness.site, cured.witness.hosted_by) == (WitnessKind.CLOUD, None, None)
+    assert len(cured.sites) == 2
