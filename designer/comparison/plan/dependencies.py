@@ -13,6 +13,7 @@ from designer.costs.bom_item import BomItem
 from designer.costs.parts import MEDIATOR, parts_of
 from designer.costs.specifications import product_word
 from designer.editing.hardware.measures import circuit_links
+from designer.editing.quick_fixes.capacity import overfull_arrays
 from designer.infrastructure.storage.lookup import kind_of
 from designer.model.array import LunPair
 from designer.model.design import Design
@@ -67,13 +68,22 @@ def replaced_circuits(design: Design) -> set[str]:
     return owned.intersection(key for part in parts_of(design) for key in part.subjects)
 
 
+def too_small_arrays(design: Design, task: PlanTask) -> dict[str, int]:
+    """Return the arrays that the task fills and that the design leaves too small, with the GiB that each needs."""
+    if task.work not in _FILLING_STORAGE:
+        return {}
+    stores = {store for lun in _volumes(design, task) for store in lun.arrays}
+    return {array_id: gib for array_id, gib in overfull_arrays(design).items() if array_id in stores}
+
+
 def with_dependencies(today: Design, design: Design, tasks: Sequence[PlanTask]) -> list[PlanTask]:
     """Note on each task what it waits for. Return them, with one more that orders the other parts, if there are any."""
     # A storage account or a file share for the witness is set up in minutes, and nothing is delivered for it.
     delivered = [part for part in parts_of(design) if product_word(part.kind) != "witness"]
     for task in tasks:
         ids = task.ids
-        task.needs_delivery = any(buys(task.work, ids, part) for part in delivered)
+        is_bought = any(buys(task.work, ids, part) for part in delivered)
+        task.needs_delivery = is_bought or bool(too_small_arrays(design, task))
 
     # VMs that only make way for a server's move or retirement do so after the other servers have been extended.
     leaving = {task.stages[0].drained for task in tasks if task.work in {Work.MOVE_SERVER, Work.RETIRE_SERVER}}

@@ -1,6 +1,6 @@
 """The steps from Today to a variant, as the documents and the runbook print them."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from enum import StrEnum
 from operator import is_
 
@@ -9,8 +9,9 @@ from msgspec import Struct
 from designer.base.grouping import group_by
 from designer.base.memoize import memoize
 from designer.base.texts import Message, msg
+from designer.base.units import gib_text
 from designer.comparison.plan import wording
-from designer.comparison.plan.dependencies import buys, other_parts, with_dependencies
+from designer.comparison.plan.dependencies import buys, other_parts, too_small_arrays, with_dependencies
 from designer.comparison.plan.details import details_of, item_text, proof_details
 from designer.comparison.plan.edits import PlanEdit, without_drawing
 from designer.comparison.plan.order import DoneTask, in_safe_order
@@ -126,10 +127,19 @@ def _step(alike: Sequence[DoneTask], design: Design, all_tasks: Sequence[PlanTas
     if work is Work.ORDER:
         details = tuple(map(item_text, other_parts(design, all_tasks)))
     else:
-        details = details_of(task, before, after, design)
+        details = (*_lacking_space(design, task), *details_of(task, before, after, design))
     group = StepGroup.AFTER_DELIVERY if alike[0].is_after_delivery else StepGroup.NOW
     title, check, way_back = wording.texts_of(task, before, after, design)
     return PlanStep(work, group, stages, before, after, outage, title, details, check, way_back)
+
+
+def _lacking_space(design: Design, task: PlanTask) -> Iterator[Message]:
+    for array_id, gib in too_small_arrays(design, task).items():
+        yield msg(
+            "First extend {array} to at least {size}, which the bill does not include",
+            array=design.name_of(array_id),
+            size=gib_text(gib),
+        )
 
 
 def _proof(state: Design) -> PlanStep:

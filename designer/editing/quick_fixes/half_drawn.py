@@ -1,13 +1,16 @@
 """Quick fixes for errors that only mean that a part of the design is not drawn yet."""
 
 from collections.abc import Iterable
+from math import ceil
 
 from designer.base.texts import Message, msg
+from designer.base.units import GIB_PER_TIB
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.drawing import LinkSites, WireStorage
 from designer.editing.commands.second_copy import SetSecondCopy, partner_store
 from designer.editing.quick_fixes import missing_parts
 from designer.editing.quick_fixes.builder import FixBuilder, subjects_of_type
+from designer.editing.quick_fixes.capacity import overfull_arrays
 from designer.editing.quick_fixes.storage import replicating_arrays
 from designer.editing.support.allowed_connections import are_connected
 from designer.editing.support.auto_storage import has_all_volumes
@@ -61,6 +64,9 @@ def mirror_volumes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:
     lun_ids = tuple(lun.id for lun in luns if lun.r2 is None and partner_store(steps.design, lun))
     command = SetSecondCopy(steps.design_id, lun_ids, is_wanted=True)
     steps.do(command)
+    if steps.design.changes_today:  # an existing array does not grow by itself, so the space is bought with the copy
+        for array_id, needed_gib in overfull_arrays(steps.design).items():
+            steps.set(array_id, "usable_gib", ceil(needed_gib / GIB_PER_TIB) * GIB_PER_TIB)
     return command.label(steps.project)
 
 

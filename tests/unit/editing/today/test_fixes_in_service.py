@@ -2,6 +2,8 @@
 
 import pytest
 
+from designer.comparison.plan.steps import StepGroup, plan_of
+from designer.comparison.plan.work import Work
 from designer.editing.commands.drawing import WireStorage
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
@@ -11,6 +13,7 @@ from designer.editing.support.lookups import with_element
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.session import Session
 from designer.model.project import Project
+from designer.planning.sizing.array_need import needed_gib
 from tests.support.findings import found
 from tests.support.today import TODAY_ID, edited, with_today
 
@@ -100,3 +103,19 @@ def test_a_server_that_is_added_has_a_present_cpu(project):
     copy = edited(project, AddElement(project.designs[1].id, ElementKind.NODE, inside="site-s", wired=True)).designs[1]
 
     assert [node.cpu_family for node in copy.nodes_in("site-s")] == [old_cpu, old_cpu, "Xeon Gold 6500"]
+
+
+def test_a_mirror_that_overfills_an_array_waits_for_space_which_the_fix_buys(project):
+    volume = project.today.luns[0]
+    target = next(array for array in project.today.arrays if array.id != volume.r1.array)
+    full_gib = needed_gib(project.today, target)
+    full = edited(project, SetProperty(TODAY_ID, target.id, "usable_gib", full_gib))
+
+    today, copy = edited(full, fix_about(full, "ST05", volume.id)).designs
+    unextended = with_element(copy, copy.array(target.id).evolve(usable_gib=full_gib))
+
+    assert not found(copy, "ST49")
+    assert [step.work for step in plan_of(copy, today).steps][:2] == [Work.STORAGE, Work.MIRROR]
+    (mirror,) = (step for step in plan_of(unextended, today).steps if step.work is Work.MIRROR)
+    assert mirror.group is StepGroup.AFTER_DELIVERY
+    assert target.name in str(mirror.details[0])
