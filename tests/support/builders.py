@@ -20,6 +20,7 @@ from designer.editing.commands.authoring import (
 )
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.bulk import SetProperties
+from designer.editing.commands.clustering import MakeClustered, PutOnVolumes
 from designer.editing.commands.comparison import (
     KeepBaseline,
     RemoveBaseline,
@@ -533,6 +534,8 @@ DESIGN_COMMANDS = (
     "SetVote",
     "MoveVms",
     "BringVolumesToVms",
+    "PutOnVolumes",
+    "MakeClustered",
     "SwapSites",
     "SetOwnedEquipment",
     "AddOnOtherVersion",
@@ -824,6 +827,8 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         "SetVote": st.builds(SetVote, this, nodes, st.integers(0, 2)),
         "MoveVms": st.builds(MoveVms, this, st.lists(vms, min_size=1, max_size=3, unique=True).map(tuple), nodes),
         "BringVolumesToVms": st.builds(BringVolumesToVms, this, st.tuples(vms)),
+        "PutOnVolumes": st.builds(PutOnVolumes, this, st.tuples(vms)),
+        "MakeClustered": st.builds(MakeClustered, this, st.tuples(vms)),
         "SwapSites": st.just(SwapSites(design.id)),
         "SetOwnedEquipment": st.builds(SetOwnedEquipment, this, st.lists(equipment, max_size=3).map(tuple)),
         "AddOnOtherVersion": st.builds(AddOnOtherVersion, this, st.sampled_from(Era), words),
