@@ -29,6 +29,7 @@ RECOVERED = {"N", "L", "X", "T", "T!"}
 ABOUT_OUTAGES = {
     *("SF01", "SF02", "SF03", "QU01", "QU02", "QU03", "QU04", "QU20", "ME01", "CL07", "CL08", "CL10"),
     *("ST05", "ST12", "ST17", "ST19", "ST29", "ST33", "ST34", "ST40"),
+    *("QU22", "CL48", "CL49", "ST61"),  # what is broken right now
 }
 """Rules that say why VMs stay down or lose data. Any other warning would satisfy the property by chance."""
 
