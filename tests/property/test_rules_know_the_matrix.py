@@ -19,6 +19,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.storage.catalogue import OFFERED
+from designer.model.workload import StartPriority
 from designer.resilience.cluster.fault_syntax import failing
 from designer.resilience.cluster.votes import initial_quorum, reachable_witness_vote
 from designer.resilience.evaluation.verdict import evaluate
@@ -79,7 +80,9 @@ def check(design: Design, change: object) -> None:
             continue
         verdict = evaluate(design, (instant,))
         vms = [vm for _, end in verdict.branches or (("", verdict),) for vm in end.vms if not vm.never_ran]
-        is_down = any(not vm.started or vm.outcome not in RECOVERED for vm in vms)
+        # A VM that is set to No auto start stays off because its owner wants that.
+        restarting = [vm for vm in vms if design.vm(vm.vm).priority is not StartPriority.NONE]
+        is_down = any(not vm.started or vm.outcome not in RECOVERED for vm in restarting)
         if is_down and isinstance(element, Node):
             assert errors & ABOUT_OUTAGES, (change, element.id)
         if is_down or any(vm.data_loss != "none" for vm in vms):
