@@ -69,7 +69,10 @@ def _number_text(field: str, value: float) -> Message | str:
         return str(value)
     if field == "memory_mib":
         return memory_text(int(value))
-    return as_message(Decimal(value, 2 if value % 1 else 0) if field in Price.model_fields else with_unit(field, value))
+    if field in Price.model_fields:
+        digits = 2 if value % 1 else 0
+        return as_message(Decimal(value, digits))
+    return as_message(with_unit(field, value))
 
 
 def _names(elements: tuple[str, ...], design: Design) -> tuple[Message | str, ...]:

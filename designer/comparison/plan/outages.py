@@ -10,11 +10,13 @@ from collections.abc import Iterable
 from msgspec import Struct
 
 from designer.analysis.figures.migration_estimate import moves_of
+from designer.base.ids import replace_by_id
 from designer.comparison.plan.tasks import PlanTask
 from designer.comparison.plan.work import Work
 from designer.infrastructure.topology.down import Down
 from designer.infrastructure.two_clusters.clusters import each_cluster, has_only_single_hosts, voting_clusters
 from designer.model.design import Design
+from designer.model.health import has_failed_witness
 from designer.model.node import Node, NodeCondition
 from designer.model.policy import QuorumMode
 from designer.model.reference.cpu_generations import CpuOrder, cpu_order
@@ -99,12 +101,11 @@ def _keeps_quorum_without(cluster: Design, node_id: str) -> bool:
     members = tuple(node.id for node in cluster.nodes if node.id not in absent)
     host = cluster.witness_host
     # A clustered VM takes the witness share along when it is live-migrated.
-    is_share_moved = host is not None and cluster.group_of(host.id) is not None
-    has_failed_witness = cluster.witness is not None and cluster.witness.is_failed
-    if is_share_moved and members:
-        moved = tuple(vm.evolve(node=members[0]) if vm is host and vm.node in absent else vm for vm in cluster.vms)
-        cluster = cluster.evolve(vms=moved)
-    down = Down(nodes=absent, witness=has_failed_witness)
+    is_host_clustered = host is not None and cluster.group_of(host.id) is not None
+    if host is not None and is_host_clustered and members and cluster.vm(host.id).node in absent:
+        moved_host = cluster.vm(host.id).evolve(node=members[0])
+        cluster = cluster.evolve(vms=replace_by_id(cluster.vms, moved_host))
+    down = Down(nodes=absent, witness=has_failed_witness(cluster))
     votes = settled_votes(cluster, members, down)
     has_voter = votes.of(members) > 0 or cluster.cluster.quorum.mode is QuorumMode.DISK_ONLY
     return has_voter and bool(count_votes(cluster, votes, down).winners)

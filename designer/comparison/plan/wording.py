@@ -154,7 +154,9 @@ def outage_text(before: Design, after: Design, outage: StepOutage) -> Message | 
     """Say that a step needs an outage, and why; None if it needs none."""
 
     def names(vm_ids: frozenset[str]) -> _Names:
-        return sorted_list((after if key in after.by_id else before).name_of(key) for key in vm_ids)
+        kept = [after.name_of(vm_id) for vm_id in vm_ids if vm_id in after.by_id]
+        removed = [before.name_of(vm_id) for vm_id in vm_ids if vm_id not in after.by_id]
+        return sorted_list(kept + removed)
 
     if outage.loses_quorum:
         return msg("This step needs an outage of all VMs, because the cluster has no quorum.")
@@ -370,4 +372,5 @@ def _main_ids(design: Design, ids: Sequence[str]) -> list[str]:
     """Leave out the paths and roles that only go with the other elements. A role alone stands for its VM."""
     elements = [design.by_id[key] for key in ids]
     main = [element for element in elements if not isinstance(element, SanLink | WitnessPath)] or elements
-    return list(dict.fromkeys(element.vm if isinstance(element, ResourceGroup) else element.id for element in main))
+    main_ids = [element.vm if isinstance(element, ResourceGroup) else element.id for element in main]
+    return list(dict.fromkeys(main_ids))  # a VM and its role are named once

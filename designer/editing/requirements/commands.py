@@ -106,20 +106,35 @@ class SetHostNames(BaseCommand, frozen=True):
     def apply(self, project: Project) -> Project:
         """Give a node the same name in all these variants. Refuse a name that a node of the other site has."""
         edited = project.design(self.design_id)
-        own = {node_id: edited.node(node_id).name for node_id in self._node_ids(edited)}
-        sharing = [
-            design
-            for design in (edited, *(other for other in project.designs if other is not edited))
-            if own.items() & HOST_NAME.read(design).items() and (design is edited or follows(design, HOST_NAME))
-        ]
-        elsewhere = {node.id for node in edited.nodes} - own.keys()
-        node_ids = [node_id for design in sharing for node_id in self._node_ids(design) if node_id not in elsewhere]
-        taken = [node.name for design in sharing for node in design.nodes if node.id not in node_ids]
+        designs = self._designs_to_rename(project, edited)
+
+        # The series covers this site's nodes in all of them, except a node that the edited variant has elsewhere.
+        elsewhere = edited.node_ids.difference(self._node_ids(edited))
+        node_ids: list[str] = []
+        for design in designs:
+            node_ids += [node_id for node_id in self._node_ids(design) if node_id not in elsewhere]
+
+        taken: list[str] = []
+        for design in designs:
+            taken += [node.name for node in design.nodes if node.id not in node_ids]
+
         names = self._series(node_ids, taken)
-        for design in sharing:
+        for design in designs:
             own_names = {node.id: names[node.id] for node in design.nodes if node.id in names}
             project = in_design(project, design.id, partial(_with_host_names, names=own_names))
         return project
+
+    def _designs_to_rename(self, project: Project, edited: Design) -> list[Design]:
+        """Return the edited variant, and then each other one that shares a host's name at this site with it."""
+        own_names = {node_id: edited.node(node_id).name for node_id in self._node_ids(edited)}
+        if not own_names:
+            return []
+        designs = [edited]
+        for other in project.designs:
+            shares_a_name = bool(own_names.items() & HOST_NAME.read(other).items())
+            if other.id != edited.id and shares_a_name and follows(other, HOST_NAME):
+                designs.append(other)
+        return designs
 
     def _node_ids(self, design: Design) -> list[str]:
         return [node.id for node in design.nodes if design.site(node.site).role is self.role]
