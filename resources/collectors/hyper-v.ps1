@@ -119,7 +119,8 @@ function Get-Inventory {
     }
     if ($nodes) {
         $name = @{}
-        $session = @{}
+        # The cmdlets that take a CIM session ignore this script's $ErrorActionPreference. Their failure would look like "none".
+        $session = @{ ErrorAction = 'Stop' }
         if ($Cluster) { $name.Name = $Cluster; $session.CimSession = $Cluster }
         # A property that this version of Windows lacks is written as null.
         $fields = 'Name', 'Domain', 'SharedVolumesRoot', 'DynamicQuorum', 'PreferredSite', 'SameSubnetDelay',
@@ -268,7 +269,9 @@ function Get-Inventory {
         } catch { Add-Unread Get-CimInstance $computer $_ }
         $cpu = $processors | Select-Object -First 1
         $lun = Get-Answer Get-Disk $computer {
-            Get-Disk -CimSession $computer | Where-Object { $_.IsClustered -and "$($_.BusType)" -ne 'Spaces' } | Select-Object -First 1
+            # A cluster node also lists the disks that only other nodes see, but without a number.
+            Get-Disk -CimSession $computer -ErrorAction Stop |
+                Where-Object { $_.IsClustered -and $null -ne $_.Number -and "$($_.BusType)" -ne 'Spaces' } | Select-Object -First 1
         }
         [pscustomobject]@{
             Name = $computer
@@ -295,12 +298,15 @@ function Get-Inventory {
         # These need WinRM too. A cmdlet that finds nothing for an adapter reports an error, which is no fault.
         $on = @{ CimSession = $computer; ErrorAction = 'SilentlyContinue' }
         try {
-            $all = @(Get-NetAdapter -CimSession $computer)
-            $physical = @(Get-NetAdapter -CimSession $computer -Physical | ForEach-Object { $_.Name })
+            $all = @(Get-NetAdapter -CimSession $computer -ErrorAction Stop)
+            $physical = @(Get-NetAdapter -CimSession $computer -Physical -ErrorAction Stop | ForEach-Object { $_.Name })
             $virtual = @(Get-VMNetworkAdapter -ManagementOS -ComputerName $computer)
             $own = @(foreach ($adapter in $all) {
                 $alias = $adapter.Name
-                $vnic = $virtual | Where-Object { "vEthernet ($($_.Name))" -eq $alias } | Select-Object -First 1
+                # A virtual adapter that was renamed, as Network ATC does, is only found by its device id.
+                $vnic = $virtual | Where-Object {
+                    ($_.DeviceId -and $_.DeviceId -eq $adapter.DeviceID) -or "vEthernet ($($_.Name))" -eq $alias
+                } | Select-Object -First 1
                 $jumbo = Get-NetAdapterAdvancedProperty @on -Name $alias -RegistryKeyword '*JumboPacket'
                 $routes = Get-NetRoute @on -InterfaceAlias $alias | Where-Object { '0.0.0.0', '::' -notcontains $_.NextHop }
                 $canMap = $vnic -and (Test-Command Get-VMNetworkAdapterTeamMapping)
@@ -383,10 +389,10 @@ function Get-Inventory {
                     HasRawDisk = [bool] @($vm.HardDrives | Where-Object { $null -ne $_.DiskNumber })
                     ReplicationMode = "$($vm.ReplicationMode)"
                     ReplicationHealth = "$($vm.ReplicationHealth)"
-                    ReplicaServer = $replica.ReplicaServer
-                    ReplicaFrequencySec = $replica.FrequencySec
+                    ReplicaServer = $replica.ReplicaServerName
+                    ReplicaFrequencySec = $replica.ReplicationFrequencySec
                     ReplicaRecoveryHistory = $replica.RecoveryHistory
-                    ReplicaAuthentication = "$($replica.AuthType)"
+                    ReplicaAuthentication = "$($replica.AuthenticationType)"
                     VlanId = $vlans[0]
                     VlanIds = $vlans -join ', '
                     IPAddresses = @($vm.NetworkAdapters | ForEach-Object { $_.IPAddresses }) -join ', '
@@ -430,5 +436,5 @@ if ($standby) {
     $inventory.Standby.ReplicaServer = $standby.Name
 }
 $inventory.Unread = @($unread)
-$inventory | ConvertTo-Json -Depth 6 | Out-File -FilePath $Path -Encoding utf8
+$inventory | ConvertTo-Json -Depth 6 | Out-File -LiteralPath $Path -Encoding utf8
 Write-Output "$Path`: $($inventory.Hosts.Count) hosts, $($inventory.VMs.Count) VMs"

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from designer.editing.today.record import as_today
+from designer.importing.collector_file import read_collected
 from designer.importing.column_mapping import ColumnChoices, GivenSize
 from designer.importing.draft import Draft, ImportOptions
 from designer.importing.formats import read
@@ -365,3 +366,13 @@ def test_what_the_collector_could_not_read_is_named_and_unknown(tmp_path):
         assert [node.name for node in draft.design.nodes if node.is_unknown(HostSize.MEMORY)] == [silent["Name"]]
         assert any(locked["Name"] in text and "The object is in use." in text for text in warnings)
         assert any(silent["Name"] in text and "The RPC server is unavailable." in text for text in warnings)
+
+
+def test_a_refused_cim_cmdlet_is_listed_and_does_not_pass_for_an_empty_answer(tmp_path):
+    lab = lab_of(seeded("storage-replica", 0)) | {"RefusesCim": True}
+
+    collected = read_collected(Contents("hyper-v.json", collect({"refused": lab}, tmp_path)["refused"]))
+
+    commands = {failure.text("Command") for failure in collected.unread}
+    assert commands == {"Get-ClusterFaultDomain", "Get-SRGroup", "Get-Disk", "Get-NetAdapter"}
+    assert collected.replication is None

@@ -10,6 +10,12 @@ function clusterNamed([string] $Name) {
 function server([string] $Name) {
     ($lab.Servers | Where-Object { $_.Name -eq $Name -and -not $_.IsSilent }) ?? $(throw 'The RPC server is unavailable.')
 }
+function isRefused($Cmdlet) {
+    # Windows generates the CIM cmdlets as functions of a module, so they do not see a script's $ErrorActionPreference.
+    if (-not $lab.RefusesCim) { return $false }
+    Write-Error 'Access is denied.' -ErrorAction ($Cmdlet.MyInvocation.BoundParameters['ErrorAction'] ?? 'Continue')
+    $true
+}
 
 function Get-Cluster { [CmdletBinding()] param($Name) (clusterNamed $Name).Cluster }
 function Get-ClusterNode { [CmdletBinding()] param($Cluster) (clusterNamed $Cluster).Nodes }
@@ -19,10 +25,10 @@ function Get-ClusterGroup { [CmdletBinding()] param($Cluster) (clusterNamed $Clu
 function Get-ClusterNetwork { [CmdletBinding()] param($Cluster) (clusterNamed $Cluster).Networks }
 function Get-ClusterSharedVolume { [CmdletBinding()] param($Cluster) (clusterNamed $Cluster).Volumes }
 function Get-ClusterResourceType { [CmdletBinding()] param($Cluster, $Name) (clusterNamed $Cluster).VmType }
-function Get-ClusterFaultDomain { [CmdletBinding()] param($CimSession) (clusterNamed $CimSession).Domains }
+function Get-ClusterFaultDomain { [CmdletBinding()] param($CimSession) if (-not (isRefused $PSCmdlet)) { (clusterNamed $CimSession).Domains } }
 function Get-ClusterParameter { [CmdletBinding()] param($Name, [Parameter(ValueFromPipeline)] $InputObject) @{ Value = $InputObject.Parameters.$Name } }
 function Get-ClusterOwnerNode { [CmdletBinding()] param([Parameter(ValueFromPipeline)] $InputObject) @{ OwnerNodes = $InputObject.Owners } }
-function Get-SRGroup { [CmdletBinding()] param($CimSession) (clusterNamed $CimSession).Replication }
+function Get-SRGroup { [CmdletBinding()] param($CimSession) if (-not (isRefused $PSCmdlet)) { (clusterNamed $CimSession).Replication } }
 function Get-VirtualDisk { [CmdletBinding()] param($CimSession) (clusterNamed $CimSession).VirtualDisks }
 function Get-StorageNode { [CmdletBinding()] param($CimSession) (clusterNamed $CimSession).Nodes }
 function Get-StoragePool { [CmdletBinding()] param($CimSession, [bool] $IsPrimordial) clusterNamed $CimSession }
@@ -37,11 +43,13 @@ function Get-CimInstance { [CmdletBinding()] param($ClassName, $ComputerName, $C
     $ClassName -eq 'MSCluster_Resource' ? (clusterNamed $CimSession).Resources : (server $ComputerName).$ClassName
 }
 
-function Get-Disk { [CmdletBinding()] param($CimSession) (server $CimSession).Disks }
+function Get-Disk { [CmdletBinding()] param($CimSession) if (-not (isRefused $PSCmdlet)) { (server $CimSession).Disks } }
 function Get-VMHost { [CmdletBinding()] param($ComputerName) (server $ComputerName).VMHost }
 function Get-VMSwitch { [CmdletBinding()] param($ComputerName) (server $ComputerName).Switch }
 function Get-NetLbfoTeam { [CmdletBinding()] param($CimSession) (server $CimSession).Teams }
-function Get-NetAdapter { [CmdletBinding()] param($CimSession, [switch] $Physical) (server $CimSession).Adapters | Where-Object { -not $Physical -or $_.IsPort } }
+function Get-NetAdapter { [CmdletBinding()] param($CimSession, [switch] $Physical)
+    if (-not (isRefused $PSCmdlet)) { (server $CimSession).Adapters | Where-Object { -not $Physical -or $_.IsPort } }
+}
 function Get-VMNetworkAdapter { [CmdletBinding()] param($ComputerName, [switch] $ManagementOS) (server $ComputerName).Virtual }
 function Get-VMNetworkAdapterVlan { [CmdletBinding()] param($VM, $VMNetworkAdapter) ($VM ?? $VMNetworkAdapter).Vlans }
 function Get-VMNetworkAdapterTeamMapping { [CmdletBinding()] param($VMNetworkAdapter) $VMNetworkAdapter }

@@ -282,13 +282,20 @@ def _server(design: Design, node: Node) -> Lab:
         address = {"IPAddress": nic.address, "PrefixLength": _subnet(design, network.id, node).prefixlen}
         # A virtual adapter reports the speed of its whole team.
         speed = sum(port["Speed"] for port in ports)
+        # Administrators and Network ATC replace the name that Windows gives a virtual adapter.
+        alias = f"vEthernet ({network.name})" if NetworkRole.MANAGEMENT in network.roles else network.name
+        device_id = f"{{{_guid(node.name + network.name)}}}"
         adapters.append(
-            {"Name": f"vEthernet ({network.name})", "Speed": speed, "NlMtu": network.mtu, "Addresses": [address]}
+            {"Name": alias, "DeviceID": device_id, "Speed": speed, "NlMtu": network.mtu, "Addresses": [address]}
         )
-        virtual.append({"Name": network.name, "Vlans": [{"AccessVlanId": network.vlan or 0}]})
+        virtual.append({"Name": network.name, "DeviceId": device_id, "Vlans": [{"AccessVlanId": network.vlan or 0}]})
     is_set = node.teaming is Teaming.SET
     replicas = [vm for vm in design.vms if design.replica and vm.replicated and node is design.nodes[-1]]
-    models = [array.model.partition(" ") for array in design.arrays_in(node.site)]
+    # In a cluster, Get-Disk also lists the disks that only other nodes see. Those have no number.
+    disks = [{"IsClustered": True, "Number": None, "Manufacturer": "Other", "Model": "site"}]
+    for number, array in enumerate(design.arrays_in(node.site)):
+        maker, _, model = array.model.partition(" ")
+        disks.append({"IsClustered": True, "Number": number, "Manufacturer": maker, "Model": model})
     return {
         "Name": node.name,
         "VMHost": {
@@ -299,7 +306,7 @@ def _server(design: Design, node: Node) -> Lab:
         },
         "Win32_Processor": [{"Name": node.cpu_family, "NumberOfCores": node.cores_per_socket}] * node.sockets,
         "Win32_OperatingSystem": {"Caption": f"Microsoft Windows Server {node.os} {node.edition.title()}"},
-        "Disks": [{"IsClustered": True, "Manufacturer": maker, "Model": model} for maker, _, model in models],
+        "Disks": disks,
         "Switch": {
             "Name": node.virtual_switch,
             "EmbeddedTeamingEnabled": is_set,
@@ -345,9 +352,9 @@ def _vm(design: Design, vm: VirtualMachine) -> Lab:
     }
     if is_replicated:
         described["Replication"] = {
-            "ReplicaServer": _replica_server(design),
-            "FrequencySec": vm.replica_interval_s or replica.interval_s,
+            "ReplicaServerName": _replica_server(design),
+            "ReplicationFrequencySec": vm.replica_interval_s or replica.interval_s,
             "RecoveryHistory": replica.history_h,
-            "AuthType": replica.authentication.title(),
+            "AuthenticationType": replica.authentication.title(),
         }
     return described

@@ -46,7 +46,8 @@ from designer.planning.structure.volumes import Stores
 
 _COPY_COUNTS: tuple[Copies, ...] = (2, 3, 4)
 _MAX_GIB, _MAX_MODEL = 1 << 30, 80
-_COPYING = ("InitialBlockCopy", "BlockCopy", "RecoveringFromLog")
+# Parts of the values of ReplicationStatus in Microsoft's class MSFT_WvrReplicationGroup, such as BlockCopyFromSource.
+_COPYING = ("BlockCopy", "LogRecordCopy", "RecoveringFromReplicationLog")
 _UNREAD_VOLUMES = msg("The collector has read no volumes, so they are assumed, with a size that suits the VMs.")
 _UNKNOWN_VOLUMES = msg(
     "The file does not say which volumes each VM and replication group uses, so that is assumed. Check each volume, or "

@@ -55,6 +55,27 @@ def test_volumes_that_are_all_replicated_alike_leave_nothing_unknown() -> None:
     assert not unknowns_of(design)
 
 
+@pytest.mark.parametrize(
+    ("state", "statuses"),
+    [
+        (
+            PairState.SYNCHRONIZED,
+            "ContinuouslyReplicating ContinuouslyReplicating_InRPO ContinuouslyReplicating_OutOfRPO",
+        ),
+        (PairState.SYNC_IN_PROGRESS, "InitialBlockCopy BlockCopyFromSource BlockCopyToDestination"),
+        (PairState.SYNC_IN_PROGRESS, "RecoveringFromReplicationLog LogRecordCopyFromSource LogRecordCopyToDestination"),
+        (PairState.SUSPENDED, "ReplicationSuspended Failed NotInPartnership"),
+        (PairState.SUSPENDED, "WaitingForQuorum WaitingForDestination ConnectingToSource"),
+    ],
+)
+def test_every_status_of_storage_replica_is_understood(state: PairState, statuses: str) -> None:
+    """These are the 15 values on Microsoft's page about the class MSFT_WvrReplicationGroup."""
+    for status in statuses.split():
+        design = imported({"Apps": "Asynchronous", "Mail": "Asynchronous"}, status)
+
+        assert {lun.state for lun in design.luns if lun.csv} == {state}, status
+
+
 @pytest.mark.parametrize("modes", [{"Mail": "Synchronous"}, {"Mail": "Synchronous", "Apps": "Asynchronous"}])
 def test_volumes_that_differ_withhold_the_verdict(modes: dict[str, str]) -> None:
     design = imported(modes)
