@@ -31,8 +31,12 @@ from designer.base.texts import Message, msg_in
 from designer.base.units import percent_text
 from designer.infrastructure.two_clusters.clusters import clusters_of, each_cluster
 from designer.model.design import Design
+from designer.model.services import partnered_ids
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.host_fit import Misfit
+
+_RULES_ABOUT_TIES = ("CL10", "SF01")
+"""The rules that report a VM without a possible owner at the other site, or without a clustered role."""
 
 
 class Headroom(Struct, frozen=True):
@@ -61,6 +65,11 @@ class Headroom(Struct, frozen=True):
     @property
     def today(self) -> Headroom:
         return replace(self, growth_percent=0)
+
+    @property
+    def lacking_mib(self) -> int:
+        """The memory that the VMs want beyond what is available, after growth; negative if some is free."""
+        return self.grown.wanted_mib - self.grown.available_mib
 
     @property
     def text(self) -> Message:
@@ -210,27 +219,49 @@ def _without_memory(design: Design, placement: Placement) -> tuple[str, ...]:
     return ids(vm for state in (settled(design), placement) for vm in left_out_for(design, state, Misfit.MEMORY))
 
 
-def lacking_with_stranded_vms_mib(design: Design) -> float:
-    """Return the most memory that a loss would leave lacking if the VMs that it strands had a copy; 0 if none."""
-    lacking_mib = 0.0
-    for placement in after_losses(design):
-        if stranded := stranded_vms(design, placement):
-            vms = chain(*_loads(design, placement), stranded)
-            for pool in pools_for_vms(design, ids(placement.survivors), vms):
-                grown = pool.grown(design.planned_growth_percent)
-                lacking_mib = max(lacking_mib, grown.wanted_mib - grown.available_mib)
-    return lacking_mib
+def vms_to_free(design: Design) -> frozenset[str]:
+    """Return the VMs that should fail over, but lack a second copy, a clustered role or an owner at the other site.
+
+    The other figures of this module leave them out, because they ask no surviving node for memory. A VM is meant to
+    stay where it is if its service has a partner at the other site, or if the architect has accepted its ties.
+    """
+    stranded = {vm.id for placement in after_losses(design) for vm in stranded_vms(design, placement)}
+    if not stranded:
+        return frozenset()
+    return frozenset(stranded - partnered_ids(design) - _vms_with_accepted_ties(design))
 
 
-def headrooms_with_all_vms(design: Design, freed: Container[str]) -> tuple[Headroom, ...]:
-    """Return the headroom after each loss once every VM has a copy, and the ``freed`` VMs may run on every node."""
-    rooms = list(_after_losses(design))
+def _vms_with_accepted_ties(design: Design) -> set[str]:
+    subjects: set[str] = set()
+    for waiver in design.waivers:
+        if waiver.rule in _RULES_ABOUT_TIES:
+            subjects.update(waiver.subjects)
+    return subjects | {group.vm for group in design.groups if group.id in subjects}
+
+
+def headrooms_with_freed_vms(design: Design) -> tuple[Headroom, ...]:
+    """Return the headroom after each loss that strands :func:`vms_to_free`, as it will be once they can fail over."""
+    freed = vms_to_free(design)
+    rooms: list[Headroom] = []
     for placement in after_losses(design):
-        if stranded := stranded_vms(design, placement):
-            vms, off = chain(*_loads(design, placement), stranded), _without_memory(design, placement)
-            pools = pools_for_demands(design, ids(placement.survivors), demands_of(design, vms, freed))
-            rooms += (Headroom(placement.lost or "", pool, off, design.planned_growth_percent) for pool in pools)
+        stranded = [vm for vm in stranded_vms(design, placement) if vm.id in freed]
+        if not stranded:
+            continue
+        demands = demands_of(design, chain(*_loads(design, placement), stranded), freed)
+        off = _without_memory(design, placement)
+        pools = pools_for_demands(design, ids(placement.survivors), demands)
+        rooms += (Headroom(placement.lost or "", pool, off, design.planned_growth_percent) for pool in pools)
     return tuple(rooms)
+
+
+def worst_headroom_with_freed_vms(design: Design) -> Headroom | None:
+    """Return the least of :func:`headrooms_with_freed_vms`; None if every VM that should fail over can."""
+    return min(headrooms_with_freed_vms(design), key=lambda room: room.grown.free_percent, default=None)
+
+
+def headrooms_with_all_vms(design: Design) -> tuple[Headroom, ...]:
+    """Return the headroom after each loss, both as it is and as it will be once :func:`vms_to_free` can fail over."""
+    return *_after_losses(design), *headrooms_with_freed_vms(design)
 
 
 def missed_headroom(design: Design) -> Headroom | None:

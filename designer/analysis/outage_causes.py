@@ -49,7 +49,7 @@ def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
         (not verdict.quorum.standings, Cause.NO_NODE),
         (vm.row == NO_COPY_ROW, Cause.NO_COPY),
         (not verdict.quorum.winners and (design.is_stretched or vm.outcome is not Outcome.O), Cause.QUORUM),
-        (vm.tied, Cause.NO_OWNER),
+        (vm.tied or (vm.outcome is Outcome.O and _may_not_follow_its_disks(design, verdict, vm)), Cause.NO_OWNER),
         (vm.broken, Cause.TIMEOUT),
         (vm.halted, Cause.DOMINO),
         (vm.bound, Cause.SHARED_STORAGE),
@@ -61,6 +61,20 @@ def cause_of(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause:
         (vm.row in {"D7", "D12"} or (is_stale and vm.outcome in AUTOMATIC), Cause.STALE_COPY),
     )
     return next((cause for applies, cause in obstacles if applies), Cause.MANUAL_FAILOVER)
+
+
+def _may_not_follow_its_disks(design: Design, verdict: Verdict, vm: VmVerdict) -> bool:
+    """Whether copies of the VM's disks survive, but only at a site where it has no possible owner."""
+    group = design.group_of(vm.vm)
+    if group is None or group.hosts is None:
+        return False
+    owner_sites = {design.node(node_id).site for node_id in group.hosts}
+    for lun_id in design.vm(vm.vm).luns:
+        surviving = design.lun(lun_id).arrays - verdict.after.down.arrays
+        copy_sites = {array.site for array in design.arrays if array.id in surviving}
+        if copy_sites and copy_sites.isdisjoint(owner_sites):
+            return True
+    return False
 
 
 def _of_lost_site(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause | None:

@@ -14,6 +14,8 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.resilience.evaluation.name_lists import named
 
+_RUN_AT_OTHER_SITE = msg("Run one of them at the other site, and keep its disks on a volume of that site.")
+
 
 def members_together(design: Design) -> Iterator[Observation]:
     """CL26: the members of a service cannot stand in for each other if they share one host or one site.
@@ -37,7 +39,7 @@ def members_together(design: Design) -> Iterator[Observation]:
                 node=host.name,
             )
             if has_two_sites:
-                yield Observation(ids(members), text, msg("Run one of them at the other site."))
+                yield Observation(ids(members), text, _RUN_AT_OTHER_SITE)
             else:
                 yield Observation(ids(members), text, msg("Place them on different nodes."))
         elif has_two_sites and is_marked_or_placed and not spans_sites(design, members):
@@ -47,7 +49,7 @@ def members_together(design: Design) -> Iterator[Observation]:
                 vms=vms,
                 site=design.name_of(host.site),
             )
-            yield Observation(ids(members), text, msg("Run one of them at the other site."))
+            yield Observation(ids(members), text, _RUN_AT_OTHER_SITE)
 
 
 def _services(design: Design) -> Iterator[tuple[Message | str, tuple[VirtualMachine, ...]]]:

@@ -19,6 +19,7 @@ AGREE_RESTART_ELSEWHERE = SiteText(
     msg("Agree on a restart at the other site, or order another server"),
     msg("Agree on a restart in the other rack, or order another server"),
 )
+ORDER_OWNERS = msg("Have the nearest servers listed first among the VMs' preferred owners")
 PROTECT_BACKUP = msg("Add an immutable or offline backup")
 COPY_BACKUP = msg("Keep a copy of the backups at another site")
 AGREE_TARGET = msg("Agree on an easier target, or have the design changed")

@@ -12,6 +12,7 @@ from msgspec import Struct
 
 from designer.analysis.figures.survivors import site_loss_ids
 from designer.analysis.headroom import nodes_of, nodes_without_room, on_site_headrooms
+from designer.analysis.rules.groups import remote_before_local
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.assumed_targets import assumed_fact_id
@@ -380,11 +381,20 @@ def _action(design: Design, worst: WorstCase, failed: Sequence[TargetCheck]) -> 
     if "automatic-recovery" in failed_ids:
         return actions.AGREE_MANUAL
     if "restart-on-site" in failed_ids:
-        short = (room for room in on_site_headrooms(design) if room.has_overflow and room.today.percent < 0)
-        if node_ids := nodes_of(short):
-            return actions.add_memory_on_site(design, node_ids)
-        return worded_for(actions.AGREE_RESTART_ELSEWHERE, design)
+        return _action_for_restart_elsewhere(design)
     return actions.AGREE_TARGET
+
+
+def _action_for_restart_elsewhere(design: Design) -> Message:
+    """Choose the action by the reason for which a failed server's VMs leave their site."""
+    short = (room for room in on_site_headrooms(design) if room.has_overflow and room.today.percent < 0)
+    if node_ids := nodes_of(short):
+        return actions.add_memory_on_site(design, node_ids)
+    sites_in_use = {design.node(vm.node).site for vm in design.vms}
+    has_spare_servers = all(len(design.nodes_in(site_id)) > 1 for site_id in sites_in_use)
+    if has_spare_servers and any(remote_before_local(design)):
+        return actions.ORDER_OWNERS
+    return worded_for(actions.AGREE_RESTART_ELSEWHERE, design)
 
 
 def _with_first_backup_locked(design: Design) -> Attack | None:

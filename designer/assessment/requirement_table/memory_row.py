@@ -7,7 +7,7 @@ if a failed server leaves less memory than a lost site, the row gives that figur
 from math import ceil
 
 from designer.analysis.figures.survivors import site_loss_ids
-from designer.analysis.headroom import Headroom, checked_headroom, lacking_with_stranded_vms_mib, site_loss_headroom
+from designer.analysis.headroom import Headroom, checked_headroom, site_loss_headroom, worst_headroom_with_freed_vms
 from designer.analysis.headroom_texts import after_growth
 from designer.assessment.requirement_table.row import NO_TARGET, NOT_ASSESSED, RequirementRow, RowId
 from designer.base.texts import Message, msg, msg_n, with_semicolons
@@ -31,7 +31,10 @@ def memory_result_row(design: Design) -> RequirementRow:
         return RequirementRow(RowId.MEMORY, memory_subject(design), NO_TARGET, NOT_ASSESSED)
 
     of_site = None if design.is_single_site else site_loss_headroom(design)
-    if of_site is not None and worst.meets(design.cluster.targets.headroom_percent):
+    target = design.cluster.targets.headroom_percent
+    if of_site is not None and worst.is_on_site and of_site.today.percent < 0:
+        worst = of_site  # the row's own subject is short already, and the row for a failed server tells the rest
+    if of_site is not None and worst.meets(target):
         result, detail = _texts(design, of_site)
         if worst.rounded_text != of_site.rounded_text:
             detail = with_semicolons(detail, _with_case(design, worst, worst.rounded_text or worst.text))
@@ -39,14 +42,14 @@ def memory_result_row(design: Design) -> RequirementRow:
         result, detail = _texts(design, worst)
         detail = _with_case(design, worst, detail)
 
-    detail = with_semicolons(detail, _lacking_with_copies(design))
+    detail = with_semicolons(detail, _lacking_with_freed_vms(design))
     kind = "squeezed" if worst.is_squeezed else ""
     return RequirementRow(RowId.MEMORY, memory_subject(design), NO_TARGET, result, detail=detail, kind=kind)
 
 
 def _texts(design: Design, room: Headroom) -> tuple[Message, Message]:
     """Return what the VMs get in this case, and the figure."""
-    lacking_mib = room.grown.wanted_mib - room.grown.available_mib
+    lacking_mib = room.lacking_mib
     lacking = after_growth(design, msg("{memory} too little", memory=_whole_gib(lacking_mib)))
     if count := len(room.not_started):
         result = msg_n("{n} VM cannot start", "{n} VMs cannot start", count)
@@ -73,12 +76,12 @@ def _with_case(design: Design, room: Headroom, figure: Message) -> Message:
     return msg("{figure} if only a server fails", figure=figure)
 
 
-def _lacking_with_copies(design: Design) -> Message | None:
-    """Give the memory that is lacking once the VMs without a second copy have one. The result leaves those out."""
-    lacking_mib = lacking_with_stranded_vms_mib(design)
-    if not lacking_mib:
+def _lacking_with_freed_vms(design: Design) -> Message | None:
+    """Give the memory that is lacking once the VMs that cannot fail over can. The result leaves those out."""
+    room = worst_headroom_with_freed_vms(design)
+    if room is None or room.lacking_mib <= 0:
         return None
-    return msg("{memory} too little if all VMs were replicated", memory=_whole_gib(lacking_mib))
+    return msg("{memory} too little once all VMs can fail over", memory=_whole_gib(room.lacking_mib))
 
 
 def _whole_gib(size_mib: float) -> Message:

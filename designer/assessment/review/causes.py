@@ -20,7 +20,7 @@ from designer.assessment.review.cause import OpenFindings, Purchase, ReviewCause
 from designer.assessment.review.memory import memory_causes
 from designer.assessment.review.quorum import votes_cause, witness_cause
 from designer.assessment.review.replication import lagging_copy_cause, no_copy_cause
-from designer.assessment.review.tied_vms import not_clustered_cause, owners_cause, vms_to_free
+from designer.assessment.review.tied_vms import not_clustered_cause, owners_cause
 from designer.base.grouping import group_by
 from designer.base.ids import next_id
 from designer.base.memoize import memoize
@@ -71,10 +71,9 @@ def review_causes(today: Assessment) -> tuple[ReviewCause, ...]:
     table = judged_table(today if design is today.design else today.of_other_design(design))
     findings = OpenFindings(analyse(today.design, today.today))
 
-    freed = vms_to_free(design, findings)
     takers = (votes_cause, witness_cause, no_copy_cause, lagging_copy_cause, owners_cause, not_clustered_cause)
     shared = [take(design, findings) for take in takers]
-    causes = [*filter(None, shared), *memory_causes(design, findings, table, freed)]
+    causes = [*filter(None, shared), *memory_causes(design, findings, table)]
     by_rule = group_by(findings.left, lambda finding: (finding.rule, finding.outage_cause))
     causes += (_of_one_rule(design, alike) for alike in by_rule.values())
     causes += _of_other_rows(table, {row_id for cause in causes for row_id in cause.row_ids})

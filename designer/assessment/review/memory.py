@@ -9,14 +9,20 @@ from collections.abc import Iterable, Iterator, Mapping
 from math import ceil
 
 from designer.analysis.finding import Finding
-from designer.analysis.headroom import Headroom, headrooms_with_all_vms, on_site_headrooms_with, worst_headroom
+from designer.analysis.headroom import (
+    Headroom,
+    headrooms_with_all_vms,
+    on_site_headrooms_with,
+    vms_to_free,
+    worst_headroom,
+)
 from designer.analysis.outage_causes import Cause
 from designer.assessment.requirement_table.row import RowId, Status
 from designer.assessment.requirement_table.table import RequirementTable
 from designer.assessment.review.cause import OpenFindings, Purchase, ReviewCause, UnsizedCost
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import MIB_PER_GIB, gib_text, memory_text, percent_text
+from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.editing.support.lookups import with_element
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
@@ -32,21 +38,19 @@ _RESTART_ELSEWHERE = SiteText(
 )
 
 
-def memory_causes(
-    today: Design, findings: OpenFindings, table: RequirementTable, freed: frozenset[str]
-) -> Iterator[ReviewCause]:
+def memory_causes(today: Design, findings: OpenFindings, table: RequirementTable) -> Iterator[ReviewCause]:
     """Yield the shortage that the VMs suffer, and then the one at a site which the other site makes up for.
 
-    They are one cause if they concern the same servers, so that no server is given memory twice. The ``freed`` VMs
-    are those that other remedies let fail over.
+    They are one cause if they concern the same servers, so that no server is given memory twice.
     """
     if has_unknown_memory(today):
         return
+    freed = vms_to_free(today)
     missed = {row.id for row in table.rows if row.status is Status.MISSED and row.is_open_point}
     is_reported = RowId.MEMORY in missed or findings.has(*_MEMORY_RULES) or any(map(_lacks_memory, findings.left))
     # If the memory suffices today, any shortage comes from the other remedies, and no finding reports it yet.
     is_reported = is_reported or (bool(freed) and not _short(today, filter(None, [worst_headroom(today)])))
-    short = _short(today, headrooms_with_all_vms(today, freed)) if is_reported else []
+    short = _short(today, headrooms_with_all_vms(today)) if is_reported else []
     short_on_site = _short(today, on_site_headrooms_with(today, freed)) if is_reported or RowId.SERVER in missed else []
     if not _nodes_of(short).isdisjoint(_nodes_of(short_on_site)):
         short, short_on_site = short + short_on_site, []
@@ -78,8 +82,8 @@ def _cause(today: Design, key: str, rooms: list[Headroom], findings: tuple[Findi
     balance = msg(
         "Without {site}, {available} remain for VMs that need {wanted}.",
         site=today.name_of(worst.lost),
-        available=gib_text(worst.pool.available_mib // MIB_PER_GIB),
-        wanted=gib_text(ceil(worst.pool.wanted_mib / MIB_PER_GIB)),
+        available=memory_text(worst.pool.available_mib),
+        wanted=memory_text(worst.pool.wanted_mib),
     )
     explanation = sentences(balance, _consequence(today, worst))
     added_mib = _added_mib(today, rooms)

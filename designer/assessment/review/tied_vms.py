@@ -5,20 +5,11 @@ from designer.analysis.outage_causes import Cause
 from designer.assessment.requirement_table.condition_rows import row_judging
 from designer.assessment.requirement_table.row import RowId
 from designer.assessment.review.cause import OpenFindings, ReviewCause, UnsizedCost
-from designer.assessment.review.replication import NO_COPY_RULE
 from designer.base.texts import msg, msg_n, sentences
 from designer.model.design import Design
 from designer.resilience.evaluation.name_lists import named
 
 _OWNERS_RULE = "CL10"
-_FREEING_RULES = (_OWNERS_RULE, NO_COPY_RULE)
-
-
-def vms_to_free(today: Design, findings: OpenFindings) -> frozenset[str]:
-    """Return the VMs that the remedies let fail over. Ask this before any finding is taken."""
-    causes = {Cause.NOT_CLUSTERED, Cause.NO_OWNER}
-    tying = (found for found in findings.left if found.rule in _FREEING_RULES or found.outage_cause in causes)
-    return frozenset(_vms_of(today, *tying))
 
 
 def owners_cause(today: Design, findings: OpenFindings) -> ReviewCause | None:
@@ -31,9 +22,7 @@ def owners_cause(today: Design, findings: OpenFindings) -> ReviewCause | None:
         return None
     vm_ids = _vms_of(today, *main)
     further = findings.take_if(
-        lambda found: (
-            found.outage_cause in {Cause.NO_OWNER, Cause.NO_STORAGE} and set(vm_ids).issuperset(_vms_of(today, found))
-        )
+        lambda found: found.outage_cause is Cause.NO_OWNER and set(vm_ids).issuperset(_vms_of(today, found))
     )
     vms, count = named(today, vm_ids), len(vm_ids)
     explanation = msg_n(

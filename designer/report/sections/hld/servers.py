@@ -7,7 +7,13 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from copy import replace
 
-from designer.analysis.headroom import node_loads, on_site_headrooms, worst_cpu_load, worst_cpu_use
+from designer.analysis.headroom import (
+    node_loads,
+    on_site_headrooms,
+    worst_cpu_load,
+    worst_cpu_use,
+    worst_headroom_with_freed_vms,
+)
 from designer.analysis.node_pools import Pool, tightest_pool
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
@@ -85,6 +91,12 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
             yield title, survivors.memory.pool
 
 
+def _case_with_freed_vms(design: Design) -> Iterator[tuple[Message, Pool]]:
+    """Yield the worst case once all VMs can fail over, if some cannot. The other cases do not count those VMs."""
+    if room := worst_headroom_with_freed_vms(design):
+        yield msg("Without {site}, once all VMs can fail over", site=design.name_of(room.lost)), room.pool
+
+
 def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
     """Set the servers against the workload after growth; ``in_detail`` also today, and for single nodes and volumes."""
     design = assessment.design
@@ -112,7 +124,7 @@ def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
     unknowns = unknowns_of(design)
     rows: list[Row] = []
     if Unknown.HOST_MEMORY not in unknowns:
-        rows += (*_memory_rows(cases, stages), *fullest_memory)
+        rows += (*_memory_rows((*cases, *_case_with_freed_vms(design)), stages), *fullest_memory)
     if Unknown.HOST_CORES not in unknowns:
         rows += _cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages, in_detail=in_detail)
         rows += use_rows

@@ -2,24 +2,32 @@
 
 from collections import Counter
 from functools import cache
+from math import ceil
 from random import Random
 
 import pytest
 
 from designer.analysis.finding import Severity
-from designer.analysis.headroom import checked_headroom
+from designer.analysis.headroom import checked_headroom, vms_to_free
+from designer.analysis.outage_causes import Cause
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
+from designer.assessment.requirement_table.row import RowId
+from designer.assessment.requirement_table.table import requirement_table
 from designer.assessment.review.cause import UnsizedCost
 from designer.assessment.review.causes import review_causes
+from designer.editing.commands.properties import MoveVms
 from designer.model.array import PairState, ReplicationMode
 from designer.model.node import NodeCondition
 from designer.model.note import Waiver
 from designer.model.storage.catalogue import STORAGE_REPLICA
 from designer.model.witness import WitnessKind
 from designer.model.workload import VmMemory
+from designer.report.content import Section
+from designer.report.sections.hld.servers import workload_table
 from tests.support.designs import changed, changed_all
 from tests.support.today import seeded_today, with_faults, with_today
+from tests.unit.report.sections.hld.test_design_chapters import rows
 
 SEEDS = [*range(10), *(pytest.param(seed, marks=pytest.mark.release) for seed in range(10, 100))]
 PRESENT_FAULTS = {"ST61", "ST62", "CL48", "CL49", "QU22"}
@@ -97,6 +105,47 @@ def test_the_advised_memory_is_the_same_as_after_the_vms_are_freed():
 
     assert str(causes_of(tied)["memory"].explanation) == str(causes_of(free)["memory"].explanation)
     assert causes_of(tied)["memory"].cost.after.nodes == causes_of(free)["memory"].cost.after.nodes
+
+
+def test_the_summary_the_requirement_and_the_capacity_table_count_the_same_vms():
+    today = changed_all(with_today(STORAGE_REPLICA).today, "nodes", memory_mib=1024 * 1024)
+    today = changed(changed(today, "nodes", "s1", memory_mib=96 * 1024), "nodes", "s2", memory_mib=96 * 1024)
+    tied, _, _ = with_tied_vms(today)
+    needed_gib = sum(vm.memory.startup_mib + vm.memory.overhead_mib for vm in tied.vms) / 1024
+    available_gib = sum(tied.node(node_id).available_mib for node_id in ("s1", "s2")) / 1024
+    variant = Assessment(tied)
+
+    capacity = list(rows(Section("", (workload_table(variant, in_detail=False),)), "Capacity").values())
+    row = requirement_table(variant).overall(RowId.MEMORY)
+
+    assert f"{needed_gib:,.1f}".removesuffix(".0") in str(causes_of(tied)["memory"].explanation)
+    assert f"; {ceil(needed_gib - available_gib)}\u00a0GiB" in str(row.detail)
+    assert sum(f"{needed_gib:,.1f}" in str(cells) and f"{available_gib:,.1f}" in str(cells) for cells in capacity) == 1
+
+
+def test_a_vm_whose_ties_are_accepted_needs_no_memory_at_the_other_site():
+    tied, pinned, unclustered = with_tied_vms(with_today(STORAGE_REPLICA).today)
+    waiver = Waiver(rule="CL10", subjects=(tied.group_of(pinned.id).id,), reason="Licensed for one site")
+
+    assert vms_to_free(tied) == {pinned.id, unclustered.id}
+    assert vms_to_free(tied.evolve(waivers=(waiver,))) == {unclustered.id}
+
+
+def test_a_vm_that_may_not_follow_its_disks_lacks_owners_and_not_storage():
+    tied, pinned, _ = with_tied_vms(with_today(STORAGE_REPLICA).today)
+
+    assert "CL10" in rules_of(tied)
+    assert Cause.NO_STORAGE not in {finding.outage_cause for finding in analyse(tied) if pinned.id in finding.subjects}
+
+
+def test_a_vm_that_is_moved_to_the_other_site_restarts_there():
+    project = with_today(STORAGE_REPLICA)
+    today = changed_all(project.today, "groups", preferred_owners=())
+    vm = next(vm for vm in today.vms if vm.node == "p1")
+
+    moved = MoveVms(today.id, (vm.id,), "s2").apply(project.with_design(today)).today
+
+    assert moved.group_of(vm.id).preferred_owners == ("s2", "s1")
 
 
 def test_memory_that_suffices_only_while_a_vm_is_tied_is_a_cause():
