@@ -13,6 +13,8 @@ _NEEDING = {
     Unknown.WITNESS: _NEEDING_WITNESS,
     Unknown.WITNESS_OF_TWO_NODES: (*_NEEDING_WITNESS, "SF01"),
     Unknown.WITNESS_LOCATION: ("QU02", "QU04", "QU05", "QU09", "QU20", "SD08", "SF02", "SF03"),
+    Unknown.LINK_BANDWIDTH: ("QU14", "ST16", "ST17", "ST27"),
+    Unknown.LINK_LATENCY: ("ST13", "ST15"),
 }
 """The rules that need each value, by their id or their family."""
 

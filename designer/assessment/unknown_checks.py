@@ -12,10 +12,11 @@ _DEPENDS_ON = {
     "headroom": frozenset({Unknown.HOST_MEMORY}),
     "vcpu-ratio": frozenset({Unknown.HOST_CORES}),
     "disk-space": frozenset({Unknown.STORAGE, Unknown.HOST_DRIVES}),
-    "bandwidth": DECIDE_REPLICATION,
-    "spare-bandwidth": DECIDE_REPLICATION,
-    "write-latency": DECIDE_REPLICATION,
-    "latency-limit": DECIDE_REPLICATION,
+    "bandwidth": DECIDE_REPLICATION | {Unknown.LINK_BANDWIDTH},
+    "spare-bandwidth": DECIDE_REPLICATION | {Unknown.LINK_BANDWIDTH},
+    "links-size": frozenset({Unknown.LINK_BANDWIDTH}),
+    "write-latency": DECIDE_REPLICATION | {Unknown.LINK_LATENCY},
+    "latency-limit": DECIDE_REPLICATION | {Unknown.LINK_LATENCY},
     "accepted-storage": frozenset({Unknown.STORAGE}),
 }
 

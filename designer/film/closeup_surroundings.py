@@ -10,6 +10,7 @@ from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import STACK_LEADING, Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem
+from designer.drawing.overlays.overlay import witness_moved_to
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.pictograms import building, scales, server_front
 from designer.drawing.symbols.site import RADIUS, ROLE_OF, title_text
@@ -108,8 +109,11 @@ def surroundings(
         failed = is_witness_down(design, down_of(state))
         role = Role.FAILED if failed else Role.THIRD
         note: Message | str = FAILED if failed else msg_in("close-up", "witness")
+        moved_to = None if failed else witness_moved_to(design, state)
+        if moved_to:
+            role, note = Role.OFFLINE, msg_in("witness", "moved")
         if is_witness_apart:
-            if witness.site and not failed:
+            if witness.site and not failed and not moved_to:
                 note = lettering.fitting((design.name_of(witness.site), note), SMALL_NAME, witness_box.width - 48)
             marks = _wide_witness(witness_box, (witness.name, note), role, lettering)
         else:

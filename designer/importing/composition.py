@@ -124,7 +124,7 @@ def _as_it_is(estate: Inventory, options: ImportOptions, *, is_drawing: bool) ->
         design = with_stated_mode(design, estate.cluster.replication_modes)
         design = with_unstated_witness_marked(design, estate.cluster)
     if exists:
-        design = _with_unknown_sizes(design, mapping)
+        design = _with_unknown_links(_with_unknown_sizes(design, mapping))
     design = with_collected_preference(design, estate.cluster, mapping)
     design = with_kept_votes(design.evolve(layout=arrange(design)))  # the cluster is described as it is
 
@@ -153,7 +153,7 @@ def _as_collected(estate: Inventory, collected: CollectedCluster, options: Impor
         design = on_unknown_storage(design, options)
     if storage is not None:
         design = with_storage(design, storage, options.wording)
-    design = _with_unknown_sizes(design, mapping)
+    design = _with_unknown_links(_with_unknown_sizes(design, mapping))
 
     # 2. All else that was collected.
     matched = match(collected, estate, lines, hides_names=options.pseudonyms)
@@ -197,6 +197,11 @@ def _with_unknown_sizes(design: Design, mapping: NodeMapping) -> Design:
         unknown = (*unknown_by_node[node.id], HostSize.DRIVES) if node.drives else unknown_by_node[node.id]
         nodes.append(as_set(node, *map(ValueKind, unknown)).evolve(assumed_sizes=unknown))
     return design.evolve(nodes=tuple(nodes))
+
+
+def _with_unknown_links(design: Design) -> Design:
+    """No inventory describes the links between the sites."""
+    return design.evolve(cluster=design.cluster.evolve(are_links_unknown=not design.is_single_site))
 
 
 def _as_imported(design: Design) -> Design:

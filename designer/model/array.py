@@ -164,6 +164,7 @@ class LunPair(Frozen):
     ``autolink_recovery`` resumes replication automatically when the link returns (S32, S62).
     ``no_preference`` means that neither of two active arrays has a head start in their race to the mediator (S80).
     ``free_gib`` is the free space that was measured on the volume; None if nobody has measured it.
+    ``is_size_unknown`` marks a log volume that must exist, but whose size nobody has read. It has the least size.
     """
 
     id: IdText
@@ -186,6 +187,7 @@ class LunPair(Frozen):
     consistency_group: IdText | None = None
     no_preference: bool = False
     free_gib: Annotated[int | None, INDIVIDUAL] = Field(default=None, ge=0, le=1 << 30)
+    is_size_unknown: Annotated[bool, INDIVIDUAL] = False
     set_values: SetValues = ()
 
     def evolve(self, **changes: Any) -> Self:  # noqa: ANN401 - as in the base class
@@ -199,7 +201,7 @@ class LunPair(Frozen):
     @cached_property
     def class_key(self) -> str:
         """Equivalence key that ignores names, size, load and consistency group."""
-        load = {"write_mib_s", "peak_write_mib_s", "free_gib"}
+        load = {"write_mib_s", "peak_write_mib_s", "free_gib", "is_size_unknown"}
         own = {"id", "name", "r1", "r2", "consistency_group", "set_values", *load}
         return intern(" ".join((self.model_dump_json(exclude=own), *(copy.array for copy in self.copies))))
 

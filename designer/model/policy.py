@@ -333,6 +333,8 @@ class ClusterSettings(Frozen):
     generic_arrays: GenericArrays = GenericArrays()
     is_replication_mode_unknown: bool = False
     """Whether nobody has said which volumes replicate synchronously. Until then all are simulated as synchronous."""
+    are_links_unknown: bool = False
+    """Whether an import has had to assume the links between the sites. A value of theirs is known once it is typed."""
     name_services_outside: bool = False
     costs: Costs = Costs()
     replica: ReplicaSettings | None = None

@@ -11,9 +11,11 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import memory_text
 from designer.model.array import Array
 from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import HostSize, Node
 from designer.model.products import has_unknown_storage, product_of
 from designer.model.storage.product import Switching
+from designer.model.value_kind import ValueKind
 
 UNKNOWN = msg_in("value", "unknown")
 
@@ -32,6 +34,9 @@ class Unknown(Enum):
     WITNESS_OF_TWO_NODES = auto()
     """The same in a cluster with at most two votes, which may need the witness to survive the failure of a server."""
     WITNESS_LOCATION = auto()
+    LINK_BANDWIDTH = auto()
+    """How many links there are between the sites, and how fast they are."""
+    LINK_LATENCY = auto()
 
 
 DECIDE_REPLICATION = frozenset({Unknown.STORAGE, Unknown.REPLICATION_MODE})
@@ -42,6 +47,8 @@ DECIDE_RESTARTS = DECIDE_REPLICATION | {Unknown.HOST_MEMORY, Unknown.WITNESS_OF_
 """Without these, nobody can say whether or when a VM restarts after any failure."""
 DECIDE_FAILOVER = DECIDE_RESTARTS | DECIDE_QUORUM
 """Without these, nobody can say what happens if a site or the link between the sites is lost."""
+DESCRIBE_LINKS = frozenset({Unknown.LINK_BANDWIDTH, Unknown.LINK_LATENCY})
+"""What no inventory says about the links between the sites."""
 
 _ALWAYS_SYNCHRONOUS = frozenset({Switching.BOTH_ACTIVE, Switching.POOL})
 _SIZE_KINDS = {
@@ -70,6 +77,24 @@ def unknowns_of(design: Design) -> dict[Unknown, tuple[str, ...]]:
         unknowns[Unknown.WITNESS if has_spare_vote else Unknown.WITNESS_OF_TWO_NODES] = ()
     if design.witness is not None and design.witness.is_location_unknown:
         unknowns[Unknown.WITNESS_LOCATION] = (design.witness.id,)
+    return unknowns | _unknowns_of_links(design)
+
+
+def _unknowns_of_links(design: Design) -> dict[Unknown, tuple[str, ...]]:
+    """Only links that exist can be unknown. Those of a cluster that is still to be built are sized for it."""
+    if not (design.cluster.are_links_unknown and design.is_in_service):
+        return {}
+    # Replication that runs over the LAN has the LAN's bandwidth and latency.
+    dedicated = (link for link in design.replication_links if link.carrier is None and not link.shares_routes)
+    every_link: tuple[NetworkLink | ReplicationLink, ...] = (*design.network_links, *dedicated)
+    links = [link for link in every_link if link.owned]
+
+    unknowns: dict[Unknown, tuple[str, ...]] = {}
+    if link_ids := tuple(link.id for link in links if ValueKind.BANDWIDTH not in link.set_values):
+        unknowns[Unknown.LINK_BANDWIDTH] = link_ids
+    link_ids = tuple(link.id for link in links if not link.distance_km and ValueKind.LATENCY not in link.set_values)
+    if link_ids and not design.cluster.requirements.one_location:
+        unknowns[Unknown.LINK_LATENCY] = link_ids
     return unknowns
 
 

@@ -15,6 +15,18 @@ from designer.model.design import Design
 from designer.model.unknowns import Unknown, unknowns_of
 from designer.resilience.evaluation.name_lists import named
 
+_WITNESS_TYPE = msg("the witness type (file share, cloud, disk or none)")
+_VALUES_OF_CLUSTER = {
+    Unknown.STORAGE: msg("the storage product"),
+    Unknown.REPLICATION_MODE: msg("the replication mode (synchronous or asynchronous)"),
+    Unknown.WITNESS: _WITNESS_TYPE,
+    Unknown.WITNESS_OF_TWO_NODES: _WITNESS_TYPE,
+    Unknown.WITNESS_LOCATION: msg("the location of the witness"),
+    Unknown.LINK_BANDWIDTH: msg("the number and bandwidth of the links between the sites"),
+    Unknown.LINK_LATENCY: msg("the distance or latency between the sites"),
+}
+"""The names of the values that need no list of elements."""
+
 
 def has_assumed_sizes(design: Design) -> bool:
     return any(vm.assumed_sizes for vm in design.vms)
@@ -56,10 +68,6 @@ def unknown_sentence(design: Design, among: Collection[Unknown]) -> Message | No
 
 def _value_name(design: Design, unknown: Unknown, element_ids: tuple[str, ...]) -> Message:
     match unknown:
-        case Unknown.STORAGE:
-            return msg("the storage product")
-        case Unknown.REPLICATION_MODE:
-            return msg("the replication mode (synchronous or asynchronous)")
         case Unknown.HOST_MEMORY:
             return msg("the memory size of {nodes}", nodes=named(design, element_ids))
         case Unknown.HOST_CORES:
@@ -68,7 +76,5 @@ def _value_name(design: Design, unknown: Unknown, element_ids: tuple[str, ...]) 
             return msg("the drives of {nodes}", nodes=named(design, element_ids))
         case Unknown.ARRAY_CAPACITY:
             return msg("the usable capacity of {arrays}", arrays=named(design, element_ids))
-        case Unknown.WITNESS | Unknown.WITNESS_OF_TWO_NODES:
-            return msg("the witness type (file share, cloud, disk or none)")
-        case Unknown.WITNESS_LOCATION:
-            return msg("the location of the witness")
+        case _:
+            return _VALUES_OF_CLUSTER[unknown]

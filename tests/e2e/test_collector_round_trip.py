@@ -54,13 +54,14 @@ ON_ARRAYS = ("mirrored-arrays", "cluster-enabler")
 
 UNSEEN = {
     "design": {"network_links", "replication_links", "witness_paths", "san_links"},
+    "cluster": {"are_links_unknown"},
     "arrays": {"planned_gib", "licences"},
     "vms": {"guest_os"},
 }
 """What Windows cannot see: the links and paths, the arrays' capacity and licences, and what a guest runs.
 
-The seeded clusters also have no switches, mediator or RDMA, and have the usual host adapters and fabrics. The drives of
-a single host are compared only in that they are unknown.
+The seeded clusters also have no switches, mediator, RDMA or CSV network, and have the usual host adapters and fabrics.
+The drives of a single host are compared only in that they are unknown.
 """
 NOT_OF_THE_CLUSTER = {
     "design": {"id", "label", "layout", "platform", "orders_by_need"},
@@ -112,8 +113,7 @@ def _with_own_networks(design: Design, random: Random) -> Design:
     if len(design.nodes_in("site-p")) == 1:
         return design
     is_routed = design.replica is not None or (design.is_stretched and random.random() < 0.5)
-    internal = [NetworkRole.HEARTBEAT, *[NetworkRole.CSV] * any(lun.csv for lun in design.luns)]
-    internal += [NetworkRole.STORAGE] * bool(design.pools)
+    internal = [NetworkRole.HEARTBEAT, *[NetworkRole.STORAGE] * bool(design.pools)]
     roles = {"Mgmt": (NetworkRole.CLIENT, NetworkRole.MANAGEMENT), "Internal": (*internal, NetworkRole.LIVE_MIGRATION)}
     networks = tuple(
         Network(

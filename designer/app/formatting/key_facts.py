@@ -62,7 +62,7 @@ def _copies(pool: StoragePool) -> Message:
 
 
 def _of_lun(design: Design, lun: LunPair) -> _Facts:
-    size = memory_text(lun.r1.size_gib * MIB_PER_GIB)
+    size = msg("size unknown") if lun.is_size_unknown else memory_text(lun.r1.size_gib * MIB_PER_GIB)
     if lun.csv and (usage := volume_usage(design).get(lun.id)) is not None:
         size = msg("{size}, {percent}\u00a0% used", size=size, percent=round(usage.percent))
     if lun.r2 is None and (pool := pool_of(design, lun)) is not None:

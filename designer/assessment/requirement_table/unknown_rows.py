@@ -23,13 +23,13 @@ _DEPENDS_ON: dict[str, frozenset[Unknown]] = {
     RowId.THEN_SERVER: DECIDE_FAILOVER,
     RowId.AVAILABILITY: DECIDE_FAILOVER,
     RowId.SITE_SWITCH: DECIDE_RESTARTS,
-    RowId.EVACUATION: DECIDE_RESTARTS,
+    RowId.EVACUATION: DECIDE_RESTARTS | {Unknown.LINK_BANDWIDTH},
     RowId.MEMORY: frozenset({Unknown.HOST_MEMORY}),
     RowId.CPU: frozenset({Unknown.HOST_CORES}),
     RowId.DISK: frozenset({Unknown.STORAGE, Unknown.HOST_DRIVES, Unknown.ARRAY_CAPACITY}),
-    RowId.BANDWIDTH: DECIDE_REPLICATION,
-    RowId.LATENCY: DECIDE_REPLICATION,
-    RowId.WRITE_LATENCY: DECIDE_REPLICATION,
+    RowId.BANDWIDTH: DECIDE_REPLICATION | {Unknown.LINK_BANDWIDTH},
+    RowId.LATENCY: DECIDE_REPLICATION | {Unknown.LINK_LATENCY},
+    RowId.WRITE_LATENCY: DECIDE_REPLICATION | {Unknown.LINK_LATENCY},
     RowId.STORAGE: frozenset({Unknown.STORAGE}),
 }
 """The values without which each row has no result."""

@@ -118,7 +118,7 @@ _FIELDS: dict[type[Frozen], dict[Work, str]] = {
         Work.REPLICATION: "r1 r2 mode writable domino cycle_s link_limbo_ms autolink_recovery technology "
         "consistency_group no_preference",
         Work.SETTING: "name csv disk_type",
-        Work.FACT: "stale_s free_gib write_mib_s peak_write_mib_s set_values",
+        Work.FACT: "stale_s free_gib is_size_unknown write_mib_s peak_write_mib_s set_values",
     },
     ConsistencyGroup: {Work.SETTING: "name"},
     VirtualMachine: {
@@ -169,7 +169,7 @@ _FIELDS: dict[type[Frozen], dict[Work, str]] = {
         Work.TIMEOUTS: "heartbeat resiliency",
         Work.SETTING: "name migration auto_start access_point name_services_outside",
         Work.FACT: "timings targets validation is_replication_mode_unknown costs change_percent host_peak_mib_s "
-        "requirements spreads_vms is_spread_unstated automatic_csvs same_servers entered_settings",
+        "requirements spreads_vms is_spread_unstated are_links_unknown automatic_csvs same_servers entered_settings",
     },
     QuorumSettings: {
         Work.WITNESS: "mode",

@@ -36,6 +36,7 @@ from designer.infrastructure.topology.carriers import carried_links
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole
+from designer.model.unknowns import Unknown, unknowns_of
 from designer.planning.auto_layout import NODE_WIDTH, SITE_HEAD
 
 _RISER_INSET = 8.0
@@ -96,6 +97,8 @@ def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> 
         texts = down_texts(texts[-1])
     elif quality := wiring.condition.qualities.get(link.id):
         texts = degraded_texts(texts[-1], quality)
+    elif link.id in unknowns_of(wiring.design).get(Unknown.LINK_BANDWIDTH, ()):
+        texts = texts[-1:]  # only the name
     elif len({route.rate_mbit for route in links}) == 1:
         texts += (rate_text(sum(route.rate_mbit for route in links)),)  # for a name that is wider than the gap
     captions = _captions(wiring.design, links, lane)

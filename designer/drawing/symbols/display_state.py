@@ -204,6 +204,8 @@ class DisplayState:
     """The added latency and the packet loss of each link whose health is DEGRADED."""
     quarantined: Mapping[str, Message | None] = field(default_factory=dict)
     test_copies: Mapping[str, VmDisplayState] = field(default_factory=dict)
+    witness_moved_to: str | None = None
+    """The id of the other site at which the VM that hosts the file share witness now runs."""
 
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""

@@ -38,6 +38,8 @@ class WitnessLook(Struct, frozen=True):
     health: Health = Health.UP
     mirrored: bool = False
     is_location_unknown: bool = False
+    moved_to: str = ""
+    """The name of the site to which the share has moved with its VM. The card stays behind, and is grey."""
 
 
 def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
@@ -48,6 +50,8 @@ def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     facts = with_dot(kind_name(look.kind, mirrored=look.mirrored), state)
     if look.is_location_unknown and not down:
         facts = msg("location unknown")
+    if look.moved_to and not down:
+        role, facts, state = Role.OFFLINE, msg("now at {site}", site=look.moved_to), msg_in("witness", "moved")
     is_share_path = look.name.startswith("\\\\")
     short_name = look.name if is_typed(look.name) and not is_share_path else msg("Witness")
     return _small_card((look.name, short_name), (facts, state), role, scales, lettering=lettering)

@@ -74,7 +74,7 @@ class VolumeSet:
     def facts_at(self, store_id: str, site_id: str) -> Iterator[Message]:
         """Yield the size of the copy and, where the volume is in use, its VMs and owner."""
         sizes = [copy.size_gib for lun in self.luns for copy in lun.copies if copy.array == store_id]
-        yield _sizes_text(sizes)
+        yield msg("size unknown") if any(lun.is_size_unknown for lun in self.luns) else _sizes_text(sizes)
         design = self.frame.design
         home = kind_of(design, self.first).owner_site(design, self.first) if self.first.csv else None
         is_shared = not kind_of(design, self.first).has_one_source

@@ -82,6 +82,8 @@ def _rows(design: Design, down: Down, off: Down) -> list[_Row]:
         rows.append(_Row(link.name, role, link.id in down.links, all_sites))
     if witness := design.witness:
         home = design.site_of(witness.array) if witness.array and not witness.mirrored else design.share_site
+        if down.share_host is not None and down.share_host.node is not None:
+            home = design.node(down.share_host.node).site
         row = _arbiter_row(design, down, msg("Witness"), home, sign=scales, has_failed=is_witness_down(design, down))
         rows.append(replace(row, role=Role.OFFLINE) if is_witness_down(design, off) else row)
     if mediator := mediator_of(design):

@@ -120,17 +120,20 @@ def _network(design: Design, network_id: str, pair: Sequence[_ClusterNetwork], m
     first = pair[0]
     cluster_role, migrates = first.use
     is_for_clients = cluster_role == _CLUSTER_AND_CLIENT
-    has_cluster_only = any(seen.number("Role") == _CLUSTER_ONLY for seen in matched.collected.used_networks)
+    cluster_only = [seen for seen in matched.collected.used_networks if seen.number("Role") == _CLUSTER_ONLY]
+    # Until an administrator excludes a network, live migration may use it. One with clients is only its last resort.
+    can_avoid_clients = any(seen.flag("LiveMigration") is not False for seen in cluster_only)
+    is_for_migration = migrates is not False and not (is_for_clients and can_avoid_clients)
     roles = [NetworkRole.CLIENT, NetworkRole.MANAGEMENT] if is_for_clients else []
     # Windows prefers a network without clients for its own traffic.
-    if not is_for_clients or not has_cluster_only:
+    if not is_for_clients or not cluster_only:
         roles.append(NetworkRole.HEARTBEAT)
-        if any(lun.csv for lun in design.luns):
+        # The file does not say which network carries CSV traffic, so that of live migration is not said to share it.
+        if any(lun.csv for lun in design.luns) and (is_for_clients or not is_for_migration):
             roles.append(NetworkRole.CSV)
         if design.pools:
             roles.append(NetworkRole.STORAGE)
-    # Until an administrator excludes a network, live migration may use it.
-    if migrates is not False:
+    if is_for_migration:
         roles.append(NetworkRole.LIVE_MIGRATION)
 
     adapter = next(iter(first.adapters.values()), CollectedProperties())

@@ -20,6 +20,7 @@ from designer.importing.collected.matching import MatchedCluster
 from designer.importing.collector_file import REPLICATION_MODES, CollectedCluster, CollectedProperties
 from designer.importing.existing_storage import with_stated_mode
 from designer.importing.names import first_few
+from designer.infrastructure.storage.capacity.logs import logs_by_volume
 from designer.infrastructure.storage.lookup import kind_for
 from designer.model.array import ArrayFamily, ConsistencyGroup, LunCopy, LunPair, PairState, ReplicationMode
 from designer.model.design import Design
@@ -45,7 +46,7 @@ from designer.planning.storage_plans import (
 from designer.planning.structure.volumes import Stores
 
 _COPY_COUNTS: tuple[Copies, ...] = (2, 3, 4)
-_MAX_GIB, _MAX_MODEL = 1 << 30, 80
+_MAX_GIB, _MAX_MODEL, _MAX_NAME = 1 << 30, 80, 120
 # Parts of the values of ReplicationStatus in Microsoft's class MSFT_WvrReplicationGroup, such as BlockCopyFromSource.
 _COPYING = ("BlockCopy", "LogRecordCopy", "RecoveringFromReplicationLog")
 _UNREAD_VOLUMES = msg("The collector has read no volumes, so they are assumed, with a size that suits the VMs.")
@@ -129,8 +130,10 @@ def with_collected_volumes(
 
     # 3. The logs. Those that were not found are assumed to be there, since replication does not start without them.
     logs = _logs([volume for volume in volumes if volume not in data], stores, matched) if groups else []
+    unread: tuple[LunPair, ...] = ()
     if len(logs) < 2 * len(groups) or not reports_replication:
-        logs += plan_for(product).missing_logs([*luns, *logs], vms, (lun.id for lun in (*luns, *logs)))
+        unread = plan_for(product).missing_logs([*luns, *logs], vms, (lun.id for lun in (*luns, *logs)))
+        logs += (log.evolve(is_size_unknown=True) for log in unread)
     named_groups = {
         lun.consistency_group: matched.name(group_by_volume[lun.id].name, lun.consistency_group.upper())
         for lun in luns
@@ -144,6 +147,7 @@ def with_collected_volumes(
     )
 
     # 4. What is not known.
+    design = _with_described_logs(design, {log.id for log in unread})
     is_assumed = bool(unplaced and luns) or bool(unlocated)
     if design.is_stretched:
         design = _with_doubtful_mode(design, groups, is_assumed=is_assumed, is_reported=reports_replication)
@@ -323,5 +327,16 @@ def _logs(disks: Sequence[_Volume], stores: Stores, matched: MatchedCluster) -> 
         if any(map(disk.holds, log_paths)) or (owner in source_names and disks_by_group[owner] == 1):
             log_id = f"{LOG_PREFIX}{len(logs) + 1:02d}"
             copy = LunCopy(array=stores.by_site[disk.site], size_gib=disk.size_gib(limits.REPLICA_LOG_GIB.value))
-            logs.append(LunPair(id=log_id, name=matched.name(disk.seen.name, log_id.upper()), r1=copy))
+            name = matched.name(disk.seen.name, log_id.upper())
+            logs.append(LunPair(id=log_id, name=name, r1=copy, is_size_unknown=not disk.seen.size_mib("Size")))
     return logs
+
+
+def _with_described_logs(design: Design, log_ids: set[str]) -> Design:
+    """Nobody has read the names of these logs, so each is called after the volume that it serves."""
+    names: dict[str, str] = {}
+    for lun_id, own_log_ids in logs_by_volume(design).items():
+        for log_id in log_ids.intersection(own_log_ids):
+            site_name = design.name_of(design.site_of(design.lun(log_id).r1.array))
+            names.setdefault(log_id, f"{design.name_of(lun_id)} log ({site_name})"[:_MAX_NAME])
+    return design.evolve(luns=tuple(lun.evolve(name=names[lun.id]) if lun.id in names else lun for lun in design.luns))

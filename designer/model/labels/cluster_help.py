@@ -264,6 +264,12 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
             "unknown. Set the mode of the asynchronous volumes, or clear the tick if all are synchronous."
         )
     ),
+    "ClusterSettings.are_links_unknown": Meaning(
+        msg(
+            "The imported file did not describe the links between the sites, so they have no verdict. Enter their "
+            "bandwidth and their latency or distance, or clear the tick if they are right as drawn."
+        )
+    ),
     "QuorumSettings.dynamic": Meaning(
         msg(
             "Votes are recalculated after each failure. Available from 2012 on; it does not help if half of the votes "

@@ -246,6 +246,7 @@ _LABELS: dict[str, Message] = {
     "free_gib": msg("Free space, measured"),
     "is_witness_unknown": msg("Witness is unknown"),
     "is_replication_mode_unknown": msg("Replication mode is unknown"),
+    "are_links_unknown": msg("Links between the sites are unknown"),
     "is_unknown": msg("Storage is unknown"),
     "has_raw_disk": msg("Raw disks"),
     "hbas": msg("HBAs"),

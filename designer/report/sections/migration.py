@@ -109,7 +109,7 @@ def migration_section(evidence: Evidence) -> Section:
     )
     blocks: list[Block] = [Paragraph(sentences(_intro(variant, timeline), *notes), name="conclusion")]
     if timeline.outcome is not RunOutcome.COMPLETED:
-        blocks.append(incomplete_migration(timeline))
+        blocks.append(incomplete_migration(variant.design, timeline))
         if not timeline.rounds:  # refused: the time spent on pre-checks is not a migration time
             return Section(title, (blocks[-1],))
     if spans:
@@ -118,8 +118,18 @@ def migration_section(evidence: Evidence) -> Section:
     return Section(title, tuple(blocks))
 
 
-def incomplete_migration(timeline: Timeline) -> Callout:
-    why = timeline.steps[-1].text if timeline.steps else msg("The run has no steps.")
+def incomplete_migration(design: Design, timeline: Timeline) -> Callout:
+    """Say why the VM cannot move, or where its migration has stopped."""
+    result = timeline.actions[0]
+    if result.refusal is not None:
+        why = msg(
+            "{vm} cannot move to {node} while it runs, because {reason}.",
+            vm=design.name_of(result.action.target),
+            node=design.name_of(result.action.to or ""),
+            reason=result.refusal,
+        )
+        return Callout(msg("Not every VM can be live-migrated"), why, Tone.BAD, name="incomplete")
+    why = with_full_stop(timeline.steps[-1].text) if timeline.steps else msg("The run has no steps.")
     return Callout(msg("The migration does not complete"), why, Tone.BAD, name="incomplete")
 
 

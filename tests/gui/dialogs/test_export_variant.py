@@ -15,6 +15,7 @@ from designer.base.texts import msg
 from designer.comparison.requirements import requirements_of
 from designer.editing.commands.authoring import SetChapterText
 from designer.editing.commands.properties import SetDocumentDetail
+from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import RecommendDesign, RemoveDesign
 from designer.editing.requirements.commands import SetFact
 from designer.model.project import Project
@@ -97,6 +98,17 @@ def test_export_pdf_writes_the_chosen_variant_under_its_name(window, tmp_path):
     save_one_file(window)
 
     assert "This document describes variant 1+1" in _text_of(tmp_path / "Two 1+1-hld-en.pdf")
+
+
+def test_the_draft_of_a_review_is_named_as_one(window, workspace, starred, tmp_path):
+    workspace.controller.run(MarkToday(starred.designs[0].id, "Today"))
+    _with_first_variant(_opened(window, "file.export_pdf"))
+
+    save_one_file(window)
+
+    (written,) = tmp_path.glob("*.pdf")
+    assert written.name.startswith("review-")
+    assert "Review of the current state" in _text_of(written)
 
 
 def test_choosing_the_starred_variant_again_brings_the_comparison_back(window, workspace, starred, tmp_path):

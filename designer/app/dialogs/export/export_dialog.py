@@ -56,6 +56,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
 from designer.report.described_variant import DescribedVariant
 from designer.report.handover.checklist import ChecklistItem, CheckPlace
+from designer.report.handover.issued_files import REVIEW_PREFIX
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
 from designer.report.issued import next_version, unedited_version_about
 from designer.report.profile import Profile
@@ -469,7 +470,11 @@ class ExportDialog(Dialog):
         if self._document.design_id is not None or file.kind not in _COMPARING:
             stem += f" {plain_stem(self._controller.project.design(self._selected_id).label)}"
         language = self.files.runbook_language if file.kind == Deliverable.RUNBOOK else self._document.language
-        return f"{stem}-{file.kind}-{language}"
+        # As in a folder, a review's draft must not replace that of an improvement.
+        is_review = self._controller.project.design(self._selected_id).is_today
+        is_draft = not (self._order().version or self._issued_as())
+        prefix = REVIEW_PREFIX if is_review and is_draft else ""
+        return f"{prefix}{stem}-{file.kind}-{language}"
 
     def _ask_file_name(self, file: File) -> None:
         folder = Path(self._context.preferences.last_folder or self._home())

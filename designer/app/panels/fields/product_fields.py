@@ -23,7 +23,7 @@ from designer.model.products import (
 )
 from designer.model.site import Site
 from designer.model.storage.product import StorageProduct
-from designer.model.unknowns import has_unknown_witness, volumes_of_unknown_mode
+from designer.model.unknowns import DESCRIBE_LINKS, has_unknown_witness, unknowns_of, volumes_of_unknown_mode
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, ResourceSettings
 from designer.planning.platforms import platform_of
@@ -79,6 +79,8 @@ def unused_settings(design: Design) -> frozenset[str]:
         unused.add("metro_witness")
     if not volumes_of_unknown_mode(design):
         unused.add("is_replication_mode_unknown")
+    if DESCRIBE_LINKS.isdisjoint(unknowns_of(design)):
+        unused.add("are_links_unknown")
     if not has_unknown_witness(design):
         unused.add("quorum.is_witness_unknown")
     return frozenset(unused)

@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.products import has_unknown_storage, products_of
 from designer.model.site import SiteRole
-from designer.model.unknowns import has_unknown_failover
+from designer.model.unknowns import Unknown, has_unknown_failover, unknowns_of
 from designer.model.view import View
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.report.by_kind import texts_for
@@ -142,6 +142,7 @@ def _members(design: Design) -> Message:
 
 def _links(design: Design) -> Iterator[Topic]:
     each = link_rates(design)
+    is_assumed = Unknown.LINK_BANDWIDTH in unknowns_of(design)
     parts = [msg("LAN {rates}", rates=each)] if each else []
     own = [link for link in design.replication_links if not carriers_of(design, link)]
     if has_unknown_storage(design):
@@ -151,6 +152,8 @@ def _links(design: Design) -> Iterator[Topic]:
         parts.append(msg("{rate} for replication", rate=rate))
     elif design.replication_links:
         parts.append(msg("replication shares the LAN"))
+    if parts and is_assumed:
+        parts.append(msg("the links are assumed"))
     if parts:
         yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), with_semicolons(*parts)
 

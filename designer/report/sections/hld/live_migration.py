@@ -26,7 +26,7 @@ def live_migration_section(variant: AnalysedDesign) -> Section | None:
         refusal = Callout(msg("The migration cannot start"), blackout.reason, Tone.CAUTION, name="no-migration")
         return Section(title, (refusal,))
     if blackout.time_s is None:
-        return Section(title, (incomplete_migration(timeline),))
+        return Section(title, (incomplete_migration(variant.design, timeline),))
     if variant.assessment.idle_count:
         return None
     if judged_table(variant.assessment).cannot_fail_over:
@@ -47,7 +47,7 @@ def live_migration_section(variant: AnalysedDesign) -> Section | None:
         blocks.append(Paragraph(longest, name="pause-chart", is_optional=True))
     # The acceptance test may move another VM, and one success must not hide its failure.
     if variant.migration is not None and variant.migration.outcome is not RunOutcome.COMPLETED:
-        blocks.append(incomplete_migration(variant.migration))
+        blocks.append(incomplete_migration(design, variant.migration))
     return Section(title, tuple(blocks), whole=True)
 
 

@@ -4,7 +4,9 @@ from collections.abc import Iterator, Sequence
 from copy import replace
 from math import ceil
 
-from designer.base.texts import Message, msg, sentences, with_full_stop
+from designer.base.texts import Message, msg, msg_n, sentences, with_full_stop
+from designer.comparison.plan.steps import plan_of
+from designer.comparison.plan.work import Work
 from designer.comparison.summary.key_rows import ALIKE_TITLE
 from designer.drawing.diagram.sketch import WIDTH, variant_sketch
 from designer.editing.support.imported_description import printed_description
@@ -26,6 +28,7 @@ from designer.report.sections.story.option_rows import (
 from designer.report.sections.story.overview_texts import option_text
 
 _CLOSE_PERCENT = 10
+_MOST_NAMED_CHANGES = 3
 _MOST_OTHERS = 3
 """The variants that fit into a table beside the chosen one."""
 _TITLE_WIDTH, _NARROW_TITLE_WIDTH, _SKETCH_GAP = 96.0, 80.0, 8.0
@@ -93,7 +96,7 @@ def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:
     """Yield the architect's line on each variant, or else a sentence on what it is."""
     for variant in chosen_first(evidence):
         design = variant.design
-        if description := _description(evidence, design) or option_text(design):
+        if description := _description(evidence, design) or _generated_description(evidence, design):
             yield Paragraph(description, label=with_full_stop(design.label), name=f"description-{design.id}")
 
 
@@ -118,3 +121,22 @@ def _description(evidence: Evidence, design: Design) -> str:
     """A description that all variants share, or an import's count of what it read, says nothing about this one."""
     is_shared = all(other.design.description == design.description for other in evidence.designs)
     return "" if is_shared else printed_description(design)
+
+
+def _generated_description(evidence: Evidence, design: Design) -> Message | None:
+    """Say what the variant is. One that changes Today is described by the first steps of its plan."""
+    if design.is_today:
+        return sentences(msg("This is the cluster as it runs today."), option_text(design))
+    if not design.changes_today or evidence.today is None:
+        return option_text(design)
+
+    steps = plan_of(design, evidence.today.design).steps
+    titles = list(dict.fromkeys(step.title for step in steps if step.work not in {Work.ORDER, Work.PROOF}))
+    if not titles:
+        return msg("The cluster stays as it is.")
+    named, further = titles[:_MOST_NAMED_CHANGES], len(titles) - _MOST_NAMED_CHANGES
+    return sentences(
+        msg("This option improves the existing cluster as follows."),
+        *map(with_full_stop, named),
+        msg_n("It makes {n} more change.", "It makes {n} more changes.", further) if further > 0 else None,
+    )

@@ -15,6 +15,7 @@ from designer.infrastructure.two_clusters.clusters import local_pools
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.products import product_of
+from designer.model.unknowns import UNKNOWN
 from designer.report.array_sizing import thin_sizing_text
 from designer.report.by_kind import texts_for
 from designer.report.chapter import Chapter, heading_in
@@ -69,7 +70,7 @@ def _volumes_table(design: Design) -> Table:
         table.add(msg("Protection"), lambda kind: kind)
     table.add(msg("Count"), lambda kind: str(len(alike[kind])), Align.RIGHT)
     table.add(msg("Size"), lambda kind: _sizes_text(alike[kind]), Align.RIGHT)
-    table.add(msg("Total"), lambda kind: gib_text(sum(lun.r1.size_gib for lun in alike[kind])), Align.RIGHT)
+    table.add(msg("Total"), lambda kind: _total_text(alike[kind]), Align.RIGHT)
     if any(used_gib.values()):
         table.add(msg("VM disks"), lambda kind: gib_text(used_gib[kind]) if used_gib[kind] else "–", Align.RIGHT)
     return table.build(msg("The volumes and their size"), thin_sizing_text(design) or "", name="volumes")
@@ -79,7 +80,13 @@ def _names_cell(luns: list[LunPair]) -> Cell:
     return Cell(abbreviated_names([lun.name for lun in luns]), strong=True)
 
 
+def _total_text(luns: list[LunPair]) -> Text:
+    return UNKNOWN if any(lun.is_size_unknown for lun in luns) else gib_text(sum(lun.r1.size_gib for lun in luns))
+
+
 def _sizes_text(luns: list[LunPair]) -> Text:
+    if any(lun.is_size_unknown for lun in luns):
+        return UNKNOWN
     sizes = [lun.r1.size_gib for lun in luns]
     least, most = min(sizes), max(sizes)
     return gib_text(least) if least == most else msg("{least}–{most}\u00a0GiB", least=least, most=most)

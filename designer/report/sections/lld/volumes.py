@@ -14,6 +14,7 @@ from designer.infrastructure.storage.volumes import planned_owners
 from designer.infrastructure.two_clusters.clusters import is_plain_host
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.unknowns import UNKNOWN
 from designer.report.appendices import LONG_ROWS
 from designer.report.column_table import TableBuilder
 from designer.report.content import Align, Cell, Table, Text
@@ -45,7 +46,7 @@ def layout_columns(design: Design, *, is_printed: bool = False) -> TableBuilder[
 
     table = TableBuilder(design.luns)
     table.add(msg("Volume"), lambda lun: Cell(lun.name, strong=True), share=2)
-    table.add(msg("Size"), lambda lun: msg("{value}\u00a0GiB", value=lun.r1.size_gib), Align.RIGHT)
+    table.add(msg("Size"), _size_text, Align.RIGHT)
     table.add(msg("File system"), lambda lun: "RAW" if lun.id in unformatted else _file_system(design, lun))
     table.add(msg("Allocation unit"), lambda lun: "–" if lun.id in unformatted else _unit(design, lun), Align.RIGHT)
     table.add(msg("Path"), lambda lun: _csv_path(lun, is_printed=is_printed) if lun.csv else disk)
@@ -106,3 +107,7 @@ def _owner(design: Design, lun: LunPair, host: str | None, *, is_long: bool) -> 
     if site is None or all(node.site == site for node in design.nodes):
         return msg("any node")
     return msg("any node at {site}", site=design.name_of(site))
+
+
+def _size_text(lun: LunPair) -> Message:
+    return UNKNOWN if lun.is_size_unknown else msg("{value}\u00a0GiB", value=lun.r1.size_gib)

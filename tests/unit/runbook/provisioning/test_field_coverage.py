@@ -242,7 +242,8 @@ NO_SETTING: dict[str, str] = {
     "VirtualMachine.hot_set_mib VmMemory.demand_mib *.change_percent ClusterSettings.host_peak_mib_s "
     "VirtualMachine.measured_write_mib_s VirtualMachine.measured_peak_mib_s VirtualMachine.measured_millicores "
     "VirtualMachine.used_disk_gib VirtualMachine.assumed_sizes Node.assumed_sizes Witness.is_location_unknown "
-    "QuorumSettings.is_witness_unknown ClusterSettings.is_replication_mode_unknown",
+    "QuorumSettings.is_witness_unknown ClusterSettings.is_replication_mode_unknown "
+    "ClusterSettings.are_links_unknown LunPair.is_size_unknown",
     "is a parameter of the live migration model": "MigrationSettings.efficiency_percent MigrationSettings.rounds "
     "MigrationSettings.law MigrationSettings.downtime_target_ms MigrationSettings.tcp_tolerance_ms "
     "MigrationSettings.tcp_window_kib MigrationSettings.compression_saving_percent "
