@@ -20,7 +20,7 @@ from designer.base.units import US_PER_S, duration_text
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.legibility import PAPER_TEXT, SIMPLE_TEXT, fitting_scale, least_text_in
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.overlays.overlay import condition_in
+from designer.drawing.overlays.overlay import condition_in, witness_moved_to
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import ActionResult
 from designer.film.walkthrough import PlayedFailure, play_server_failure, play_site_loss
@@ -107,8 +107,20 @@ def _site_is_lost(variant: AnalysedDesign, loss: PlayedFailure) -> Section:
         restored_tiers_text(assessment) if loss.effect.backup_off_count else None,
         *_other_site_results(assessment, loss.effect),
     )
-    blocks = _moment(site_loss_explanation(assessment, loss.effect, run), picture, result)
+    explanation = sentences(
+        _moved_witness_text(variant.design, run.end), site_loss_explanation(assessment, loss.effect, run)
+    )
+    blocks = _moment(explanation, picture, result)
     return Section(capitalised(msg("{site} is lost", site=site)), blocks, name="site-is-lost")
+
+
+def _moved_witness_text(design: Design, state: ClusterState) -> Message | None:
+    site_id, host = witness_moved_to(design, state), design.witness_host
+    if site_id is None or host is None:
+        return None
+    return msg(
+        "The witness is down until its VM, {vm}, has restarted at {site}.", vm=host.name, site=design.name_of(site_id)
+    )
 
 
 def _other_site_results(variant: Assessment, shown: Effect) -> Iterator[Message]:
