@@ -162,6 +162,7 @@ def test_choosing_a_product_later_makes_the_storage_known(tmp_path: Path, produc
 
     assert not named.cluster.generic_arrays.is_unknown
     still_unknown = {Unknown.HOST_MEMORY, Unknown.HOST_CORES, Unknown.ARRAY_CAPACITY, Unknown.WITNESS}
+    still_unknown |= {Unknown.LINK_BANDWIDTH, Unknown.LINK_LATENCY}
     if product_id in {"storage-replica", "srdf-ce"}:
         still_unknown.add(Unknown.REPLICATION_MODE)
     assert set(unknowns_of(named)) == still_unknown
@@ -180,6 +181,7 @@ def test_a_size_is_known_once_it_is_entered_in_today_and_then_also_in_its_copy(t
         *(SetProperty(design_id, node, "memory_mib", 256 * 1024) for node in NODES),
         SetClusterSetting(design_id, "is_replication_mode_unknown", value=False),
         SetClusterSetting(design_id, "quorum.is_witness_unknown", value=False),
+        SetClusterSetting(design_id, "are_links_unknown", value=False),
     )
 
     assert [unknown_rows(design) for design in project.designs] == [{RowId.CPU, RowId.DISK}] * 2

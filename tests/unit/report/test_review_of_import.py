@@ -88,7 +88,8 @@ def link_statuses(design: Design) -> list[Status | None]:
 def test_a_witness_that_has_restarted_with_its_vm_is_not_drawn_as_voting_at_the_lost_site(review):
     figure = review[review.index("Praha failed") : review.index("After the loss of Praha")]
 
-    assert "Witness moved" in figure
+    assert "now at Brno" in figure
+    assert "Brno 2 votes" in figure  # its node and the witness
     assert "FS01, has restarted at Brno" in review
 
 
