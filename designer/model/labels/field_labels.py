@@ -247,6 +247,7 @@ _LABELS: dict[str, Message] = {
     "is_witness_unknown": msg("Witness is unknown"),
     "is_replication_mode_unknown": msg("Replication mode is unknown"),
     "are_links_unknown": msg("Links between the sites are unknown"),
+    "is_size_unknown": msg("Size is unknown"),
     "is_unknown": msg("Storage is unknown"),
     "has_raw_disk": msg("Raw disks"),
     "hbas": msg("HBAs"),
