@@ -5,7 +5,6 @@ does not also appear as a lack of memory.
 """
 
 from collections.abc import Iterator, Sequence
-from copy import replace
 from operator import is_
 
 from designer.analysis.finding import Finding
@@ -129,13 +128,19 @@ def _with_second_link(design: Design, link: NetworkLink) -> Design:
 
 
 def _of_other_rows(table: RequirementTable, explained_ids: set[str]) -> Iterator[ReviewCause]:
-    """Yield a cause for each open point of the requirements that no finding explains."""
+    """Yield a cause for each open requirement that no finding explains, and one for all unknown values."""
+    unknown_rows: list[RequirementRow] = []
+    requests: list[Message] = []
     for point in table.open_points:
         rows = [row for row in table.summed_up(point) if not row.is_finding]
         rows = [row for row in rows if row.id not in explained_ids or is_unknown(row)]
         if not rows:
             continue
-        cause = ReviewCause(
+        if is_unknown(rows[0]):
+            unknown_rows += rows
+            requests.append(with_full_stop(point.action))
+            continue
+        yield ReviewCause(
             rows[0].id,
             rows[0].title,
             _results_text(rows),
@@ -144,7 +149,8 @@ def _of_other_rows(table: RequirementTable, explained_ids: set[str]) -> Iterator
             is_serious=point.status is Status.MISSED,
             row_ids=tuple(row.id for row in rows),
         )
-        yield _as_question(cause, rows) if is_unknown(rows[0]) else cause
+    if unknown_rows:
+        yield _question(unknown_rows, requests)
 
 
 def _results_text(rows: Sequence[RequirementRow]) -> Message:
@@ -155,12 +161,15 @@ def _results_text(rows: Sequence[RequirementRow]) -> Message:
     return sentences(*texts)
 
 
-def _as_question(cause: ReviewCause, rows: Sequence[RequirementRow]) -> ReviewCause:
+def _question(rows: Sequence[RequirementRow], requests: Sequence[Message]) -> ReviewCause:
+    """Ask for the values without which these rows have no result."""
     subjects = tuple(msg("“{title}”", title=subject) for subject in dict.fromkeys(row.subject for row in rows))
-    return replace(
-        cause,
-        key=MISSING_VALUE,
-        title=msg("We lack information"),
-        explanation=msg("Without it, we cannot assess {subjects}.", subjects=subjects),
-        cost=UnsizedCost.NO_PURCHASE,
+    return ReviewCause(
+        MISSING_VALUE,
+        msg("We lack information"),
+        msg("Without it, we cannot assess {subjects}.", subjects=subjects),
+        sentences(*dict.fromkeys(requests)),
+        UnsizedCost.NO_PURCHASE,
+        is_serious=False,
+        row_ids=tuple(row.id for row in rows),
     )
