@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Sets up everything the program needs and starts it. Standard library only.
 
-    python3 run.py                 the window with a sample; without a display, the article's project headless
+    python3 run.py                 the window with a sample; without a display, a summary and a PDF of one
     python3 run.py test [WORD...]  the quick tests, or with --all every test; further words go to pytest
     python3 run.py WORD...         the command `geocluster WORD...`
 
@@ -125,7 +125,12 @@ def run_tests(words: list[str]) -> int:
 
 def run_program(words: list[str]) -> int:
     """Run `geocluster` with these arguments in the user's working directory."""
-    return subprocess.call([str(venv_python()), "-P", "-m", "designer", *words], env=child_environment())
+    return subprocess.call(module_command("designer", words), env=child_environment())
+
+
+def module_command(module: str, words: list[str]) -> list[str]:
+    """Return the command that runs a module with the environment's Python."""
+    return [str(venv_python()), "-P", "-m", module, *words]
 
 
 def do_main_job() -> int:
@@ -139,33 +144,26 @@ def do_main_job() -> int:
             shutil.copyfile(SAMPLE, copy)
         say(f"Opening {shown(copy)}, your own copy of a sample with three variants.")
         return run_program(["open", str(copy)])
-    say(f"No window: {reason}. The article's project is processed without one.")
     code = work_headless()
-    say(f"No window was opened: {reason}.")  # the first notice has scrolled away
+    say(f"No window was opened: {reason}.")  # last, so that a small terminal still shows it
     return code
 
 
 def work_headless() -> int:
-    """Compare the article's variants, check its 2+1, migrate a VM, and write the document and the diagram."""
-    sample, design = str(ARTICLE), ["--design", "two-plus-one"]
+    """Print the article's comparison and a live migration on one screen, and write the document and the diagram."""
+    sample, design = str(ARTICLE), "two-plus-one"
     document, picture = OUTPUT / "article.pdf", OUTPUT / "article-two-plus-one.png"
-    jobs = (
-        ("The article's three variants: 1+1, 2+2 and the compromise 2+1", ["compare", sample]),
-        ("What the design rules say of the 2+1 design", ["check", sample, *design]),
-        (
-            "Live migration of vm-01 from the primary to the secondary site, step by step",
-            ["simulate", sample, *design, "--migrate", "vm-01", "--to", "s1"],
-        ),
-        ("The document", ["report", sample, "-o", str(document)]),
-        ("The picture", ["draw", sample, *design, "-o", str(picture)]),
-    )
-    for title, words in jobs:
-        say(f"\n== {title}\n   geocluster {' '.join(shown(word) for word in words)}\n")
-        code = run_program(words)
+    say(f"The variants of {shown(ARTICLE)}, by servers at the primary + the secondary site:\n")
+    summary = module_command("designer.cli.first_run", [sample, design, "vm-01", "s1"])
+    if subprocess.call(summary, env=child_environment()) != 0:
+        return 1
+    for words in (["report", sample, "-o", str(document)], ["draw", sample, "--design", design, "-o", str(picture)]):
+        code = call_quietly(module_command("designer", words), child_environment())
         if code != 0:
-            say(f"That ended with exit code {code}.")
+            say(f"`geocluster {words[0]}` ended with exit code {code}.")
             return 1
     say(f"\nWritten: {shown(document)} and {shown(picture)}")
+    say(f"To see all commands, type: {'py' if os.name == 'nt' else 'python3'} run.py --help")
     return 0
 
 
@@ -253,16 +251,18 @@ def privilege() -> list[str] | None:
     return None
 
 
-def call_quietly(command: list[str]) -> int:
+def call_quietly(command: list[str], environment: dict[str, str] | None = None) -> int:
     """Run a command non-interactively, showing its output only if it fails."""
-    done = captured(command)
+    done = captured(command, environment)
     if done.returncode != 0 and command[:2] != ["sudo", "-n"]:
         note((done.stdout + done.stderr).strip())
     return done.returncode
 
 
-def captured(command: list[str]) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(command, input="", capture_output=True, encoding="locale", errors="replace", check=False)
+def captured(command: list[str], environment: dict[str, str] | None = None) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(
+        command, env=environment, input="", capture_output=True, encoding="locale", errors="replace", check=False
+    )
 
 
 # --- the choice of a Python ---

@@ -47,8 +47,9 @@ class Console:
     Output files are put in place afterwards: if printing fails, no file is left behind.
     """
 
-    def __init__(self, translator: Translator) -> None:
+    def __init__(self, translator: Translator, *, max_width: int = sys.maxsize) -> None:
         self.translator = translator
+        self._max_width = max_width
         self._answer: list[str] = []
         self._outputs: list[Output] = []
         self.closing_note: Message | None = None
@@ -70,24 +71,31 @@ class Console:
         for item in items:
             self.item(item)
 
-    def item(self, text: Message | str) -> None:
+    def item(self, text: Message | str, *, marker: str = "- ") -> None:
         """Add a list item, wrapped with a hanging indent."""
-        first, *more = _wrapped(self._sanitize(text), self.width - 2) or [""]
-        self._answer += [f"- {first}", *(f"  {part}" for part in more)]
+        indent = " " * len(marker)
+        first, *more = _wrapped(self._sanitize(text), max(self.width - len(marker), 1)) or [""]
+        self._answer += [marker + first, *(indent + part for part in more)]
 
     def line(self, text: Message | str) -> None:
         """Add a line without wrapping."""
         self._answer.append(self._sanitize(text))
 
     def table(
-        self, heads: Sequence[Message | str], rows: Iterable[Sequence[Message | str]], *, right: Sequence[int] = ()
+        self,
+        heads: Sequence[Message | str],
+        rows: Iterable[Sequence[Message | str]],
+        *,
+        right: Sequence[int] = (),
+        always_wrap: bool = False,
     ) -> None:
         """Add a table; the columns in ``right`` are right-aligned.
 
-        A terminal gets the cells wrapped to its width. A pipe or a file gets whole lines, which can be searched.
+        A terminal gets the cells wrapped to its width. A pipe or a file gets whole lines, which can be searched,
+        unless ``always_wrap`` is set.
         """
         shown = [[self._sanitize(cell) for cell in row] for row in (heads, *rows)]
-        if streams.is_terminal(sys.stdout):
+        if always_wrap or streams.is_terminal(sys.stdout):
             self._answer += wrapped_table(shown, right, self.width)
         else:
             self._answer += _unwrapped_table(shown, right)
@@ -145,8 +153,8 @@ class Console:
 
     @property
     def width(self) -> int:
-        """Terminal width in characters."""
-        return shutil.get_terminal_size(_DEFAULT_TERMINAL_SIZE).columns
+        """The width of the output in characters: that of the terminal, up to ``max_width``."""
+        return min(shutil.get_terminal_size(_DEFAULT_TERMINAL_SIZE).columns, self._max_width)
 
 
 def answer_lost() -> Message:

@@ -13,6 +13,7 @@ from designer.cli.console import Console
 from designer.cli.streams import is_terminal
 from designer.comparison.assumptions import ASSUMED_TITLE, WITNESS_QUESTION, Assumption
 from designer.comparison.compare import Comparison, Ranking
+from designer.comparison.recommend import Recommendation, nothing_ranked_text
 from designer.comparison.summary.caveats import design_caveats
 from designer.comparison.summary.key_rows import ALIKE_TITLE, KeyRow, cost_reference, detail_rows, key_rows
 from designer.editing.requirements.like_for_like.unequal import unequal_note
@@ -32,15 +33,31 @@ def print_overview(project: Project, comparison: Comparison | Ranking, console: 
     differing = [row for row in rows if row.shared is None]
     _print_rows([design.label for design in designs], differing, console)
 
-    shared = [_shared_line(row.title, row.shared, console) for row in rows if row.shared is not None]
-    if shared:
-        console.section(msg("{title}:", title=ALIKE_TITLE), tuple(shared))
-    if any(answer.tone in _SIGNS for row in rows for answer in row.answers):
-        console.section(msg("+ target met, × missed, ? open"))
+    _print_shared_rows(rows, console)
     for caveat in design_caveats(designs):
         console.section(caveat)
     if unequal := unequal_note(designs):
         console.section(unequal)
+
+
+def print_short_overview(project: Project, ranking: Ranking, console: Console) -> None:
+    """Print the overview for one screen: the table has no notes, and is wrapped even in a pipe."""
+    rows = key_rows(ranking, project.recommended)
+    labels = [variant.design.label for variant in ranking.assessments]
+    differing = [row for row in rows if row.shared is None]
+    cells = [(row.title, *(_signed_text(answer, console) for answer in row.answers)) for row in differing]
+    console.table(("", *labels), cells, always_wrap=True)
+    _print_shared_rows(rows, console)
+
+
+def print_first_ranked(project: Project, recommendation: Recommendation | None, console: Console) -> None:
+    """Print which variant ranks first and why, or why none does."""
+    if recommendation is None:
+        console.section(nothing_ranked_text(project))
+        return
+    console.section(msg("{label} ranks first:", label=project.design(recommendation.design).label))
+    caveats = recommendation.price_request, recommendation.price_warning, recommendation.depends_on
+    console.say(sentences(recommendation.deciding, *caveats))
 
 
 def print_details(comparison: Comparison, console: Console) -> None:
@@ -69,13 +86,26 @@ def _print_rows(labels: Sequence[str], rows: Sequence[KeyRow], console: Console)
     console.table(("", *labels), [(title, *texts) for title, texts in zip(titles, cells, strict=True)])
 
 
+def _print_shared_rows(rows: Sequence[KeyRow], console: Console) -> None:
+    """Print the rows in which all variants are alike, and then the legend of the signs."""
+    shared = [_shared_line(row.title, row.shared, console) for row in rows if row.shared is not None]
+    if shared:
+        console.section(msg("{title}:", title=ALIKE_TITLE), tuple(shared))
+    if any(answer.tone in _SIGNS for row in rows for answer in row.answers):
+        console.section(msg("+ target met, × missed, ? open"))
+
+
+def _signed_text(answer: OverviewAnswer, console: Console) -> str:
+    return _SIGNS.get(answer.tone, "") + console.text(answer.text)
+
+
 def _answer_text(answer: OverviewAnswer, width: int, console: Console) -> str:
-    lines = wrap(_SIGNS.get(answer.tone, "") + console.text(answer.text), width)
+    lines = wrap(_signed_text(answer, console), width)
     if answer.note is not None:
         lines += wrap(console.text(answer.note), width, initial_indent="  ", subsequent_indent="  ")
     return "\n".join(lines)
 
 
 def _shared_line(title: Message, answer: OverviewAnswer, console: Console) -> Message:
-    text = _SIGNS.get(answer.tone, "") + console.text(answer.text)
+    text = _signed_text(answer, console)
     return with_label(title, text if answer.note is None else with_aside(text, answer.note))

@@ -130,47 +130,62 @@ def test_a_changed_lock_is_installed_anew(run: ModuleType) -> None:
     assert not run.is_stamped(run.LOCK)
 
 
-@pytest.mark.parametrize(("no_window", "name"), [(None, "three-variants"), ("there is no display", "article")])
-def test_the_window_opens_three_variants_and_the_article_is_the_job_without_one(
-    run: ModuleType, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, no_window: str | None, name: str
+def test_the_window_opens_a_copy_of_three_variants(
+    run: ModuleType, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     files = set()
     monkeypatch.setattr(run, "OUTPUT", tmp_path / "output")
     monkeypatch.setattr(run, "prepare", lambda _lock: [])
-    monkeypatch.setattr(run, "why_no_window", lambda: no_window)
+    monkeypatch.setattr(run, "why_no_window", lambda: None)
     monkeypatch.setattr(run, "run_program", lambda words: files.add(Path(words[1])) or 0)
 
     assert run.do_main_job() == 0
 
     (opened,) = files
-    assert opened.read_bytes() == (ROOT / "samples" / f"{name}.geocluster").read_bytes()
+    assert opened.read_bytes() == (ROOT / "samples" / "three-variants.geocluster").read_bytes()
 
 
-def test_headless_work_compares_first_and_stops_at_a_failure(
-    run: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+@pytest.fixture
+def headless(run: ModuleType, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> ModuleType:
+    """The script on a machine without a display, with this Python in place of an environment."""
+    monkeypatch.setattr(run, "OUTPUT", tmp_path / "output")
+    monkeypatch.setattr(run, "prepare", lambda _lock: [])
+    monkeypatch.setattr(run, "why_no_window", lambda: "there is no display")
+    monkeypatch.setattr(run, "venv_python", lambda: Path(sys.executable))
+    monkeypatch.setattr(run, "shown", lambda path: Path(path).name)
+    monkeypatch.setenv("COLUMNS", "200")
+    return run
+
+
+@pytest.mark.slow
+def test_without_a_display_one_screen_is_printed_and_two_files_are_written(
+    headless: ModuleType, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    codes = {"compare": 0, "check": 0, "simulate": 0, "report": 2, "draw": 0}
-    asked = []
-    monkeypatch.setattr(run, "run_program", lambda words: asked.append(words[0]) or codes[words[0]])
+    code = headless.main([])
 
-    code = run.work_headless()
+    out, err = capfd.readouterr()
+    assert (code, err) == (0, "")
+    assert len(out.splitlines()) <= 45
+    assert max(map(len, out.splitlines())) <= 100
+    assert re.search(r"1\+1 +2\+2 +2\+1\n.*2\+1 ranks first.*sql-01.*article\.pdf", out, re.DOTALL)
+    assert "article-two-plus-one.png" in out
+    assert (headless.OUTPUT / "article.pdf").read_bytes().startswith(b"%PDF")
+    assert (headless.OUTPUT / "article-two-plus-one.png").read_bytes().startswith(b"\x89PNG")
 
-    assert asked == ["compare", "check", "simulate", "report"]
+
+@pytest.mark.release
+def test_without_a_display_a_file_that_cannot_be_written_is_reported(
+    headless: ModuleType, capfd: pytest.CaptureFixture[str]
+) -> None:
+    (headless.OUTPUT / "article.pdf").mkdir(parents=True)
+
+    code = headless.main([])
+
+    out, err = capfd.readouterr()
     assert code == 1
-    assert "exit code 2" in capsys.readouterr().out
-
-
-def test_headless_work_names_the_files_it_wrote(
-    run: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setattr(run, "run_program", lambda words: 0)
-
-    code = run.work_headless()
-
-    printed = capsys.readouterr().out
-    assert code == 0
-    assert "article.pdf" in printed.splitlines()[-1]
-    assert "article-two-plus-one.png" in printed.splitlines()[-1]
+    assert "article.pdf" in err
+    assert "exit code 2" in out
+    assert "Written" not in out
 
 
 @pytest.mark.parametrize(("length", "are_enabled", "warns"), [(89, False, False), (90, False, True), (90, True, False)])
@@ -271,7 +286,7 @@ def test_the_reason_for_no_window_is_the_last_line(run, monkeypatch, tmp_path, c
     monkeypatch.setattr(run, "OUTPUT", tmp_path / "output")
     monkeypatch.setattr(run, "prepare", lambda lock: [])
     monkeypatch.setattr(run, "why_no_window", lambda: "PySide6 is not installed")
-    monkeypatch.setattr(run, "run_program", lambda words: 0)
+    monkeypatch.setattr(run, "work_headless", lambda: 0)
 
     run.main([])
 

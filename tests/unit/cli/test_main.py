@@ -455,10 +455,29 @@ def test_help_is_plain_text_in_a_colour_terminal(ask: Ask, monkeypatch: pytest.M
     assert ask("check", "--help")[1].startswith("usage: geocluster check [-h]")
 
 
-def test_help_lists_every_command(ask: Ask) -> None:
+@pytest.mark.parametrize("language", ["en", "cs"])
+def test_help_has_one_line_for_each_command_in_100_columns(ask: Ask, monkeypatch: pytest.MonkeyPatch, language) -> None:
+    monkeypatch.setenv("COLUMNS", "200")
+    lines = ask("--help", "--language", language)[1].splitlines()
+
+    assert sorted(line.split()[0] for line in lines if line.startswith("  ")) == sorted(COMMANDS)
+    assert max(map(len, lines)) <= 100
+
+
+def test_help_has_the_four_jobs_first_and_the_checks_of_the_model_last(ask: Ask) -> None:
+    _title, *paragraphs, _hint = ask("--help")[1].split("\n\n")
+    groups = [re.findall(r"^  (\w+)", paragraph, re.MULTILINE) for paragraph in paragraphs]
+
+    assert [group[0] for group in groups[:4]] == ["open", "compare", "simulate", "export"]
+    assert groups[-1] == ["explore", "calibrate"]
+
+
+def test_help_wraps_beside_the_names_in_a_narrow_terminal(ask: Ask, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("COLUMNS", "60")
     out = ask("--help")[1]
 
-    assert all(name in out for name in COMMANDS)
+    assert max(map(len, out.splitlines())) <= 60
+    assert re.findall(r"^  (\w+)", out, re.MULTILINE) == list(COMMANDS)
 
 
 # --- What cannot be done ----------------------------------------------------------------------------------------------
