@@ -45,8 +45,10 @@ def print_short_overview(project: Project, ranking: Ranking, console: Console) -
     rows = key_rows(ranking, project.recommended)
     labels = [variant.design.label for variant in ranking.assessments]
     differing = [row for row in rows if row.shared is None]
-    cells = [(row.title, *(_signed_text(answer, console) for answer in row.answers)) for row in differing]
-    console.table(("", *labels), cells, always_wrap=True)
+    titles = [console.text(row.title) for row in differing]
+    cells = [[_signed_text(answer, console) for answer in row.answers] for row in differing]
+    table = [(title, *texts) for title, texts in zip(titles, cells, strict=True)]
+    console.table(("", *labels), table, always_wrap=True)
     _print_shared_rows(rows, console)
 
 
