@@ -57,10 +57,10 @@ class OneSiteAnalysis:
         return {}
 
     def partition_remedy(self) -> Message:
-        return msg("Give every node an adapter in the same cluster network.")
+        return msg("Give every server an adapter in the same cluster network.")
 
     def migration_remedy(self, needed: Message) -> Message:
-        return msg("Provide a live migration network of at least {needed} on these nodes.", needed=needed)
+        return msg("Provide a live migration network of at least {needed} on these servers.", needed=needed)
 
     def single_hosts(self) -> Iterable[Design]:
         """Return each host without a cluster, with the VMs and replicas that it stores."""
@@ -109,11 +109,11 @@ class StretchedAnalysis(OneSiteAnalysis):
         for sites in map(ids, site_pairs(self.design)):
             if not connected_sites(self.design, Down(), *sites):
                 return msg("Draw a LAN link between {sites}.", sites=named(self.design, sites))
-        return msg("Give every node an adapter in a cluster network, and let the inter-site LAN carry that network.")
+        return msg("Give every server an adapter in a cluster network, and let the inter-site LAN carry that network.")
 
     def migration_remedy(self, needed: Message) -> Message:
         return msg(
-            "Provide a live migration network of at least {needed} on these nodes and on the inter-site link.",
+            "Provide a live migration network of at least {needed} on these servers and on the inter-site link.",
             needed=needed,
         )
 

@@ -234,8 +234,8 @@ CAVEATS: tuple[Caveat, ...] = (
         (Result.AVAILABILITY,),
         lambda design: bool(design.pools),
         msg(
-            "Failures of single drives are not counted, and a node that returns is assumed to have current copies at "
-            "once. In reality the pool has fewer copies until its repair ends."
+            "Failures of single drives are not counted, and a server that returns is assumed to have current copies "
+            "at once. In reality the pool has fewer copies until its repair ends."
         ),
     ),
     Caveat(
@@ -243,9 +243,9 @@ CAVEATS: tuple[Caveat, ...] = (
         (*_FAILOVER, Result.SURVIVAL),
         lambda design: has_four_copies(design) and copies_per_node(design) == 1,
         msg(
-            "Four copies are taken to survive a rack and then one drive or node, as Microsoft states. Its general rule "
-            "of pool quorum disagrees, and one laboratory had to force quorum on the last node and bring the volumes "
-            "online by hand. Test this before production."
+            "Four copies are taken to survive a rack and then one drive or server, as Microsoft states. Its general "
+            "rule of pool quorum disagrees, and one laboratory had to force quorum on the last server and bring the "
+            "volumes online by hand. Test this before production."
         ),
     ),
     Caveat(
@@ -262,7 +262,7 @@ CAVEATS: tuple[Caveat, ...] = (
         (*_FAILOVER, Result.SURVIVAL),
         lambda design: spans_racks(design) and copies_per_node(design) > 1,
         msg(
-            "Four copies on 1+1 are taken as a nested two-way mirror that survives a node and one more drive, as "
+            "Four copies on 1+1 are taken as a nested two-way mirror that survives a server and one more drive, as "
             "Microsoft describes it. Its campus deployment guide covers only 2+2. Test this before production."
         ),
     ),

@@ -66,7 +66,7 @@ def headroom_text(design: Design, room: Headroom) -> Message:
     return sentences(
         figures,
         not_counted_text(design, room.lost),
-        msg_n("{n} VM fits on no node.", "{n} VMs fit on no node.", off) if off else None,
+        msg_n("{n} VM fits on no server.", "{n} VMs fit on no server.", off) if off else None,
         both if room.growth_percent and room.today.percent > 0 else None,
     )
 

@@ -87,8 +87,8 @@ def _of_lost_site(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause | No
 
 _AT_ONE_SITE = {
     Cause.NO_NODE: msg("Plan to restore from backup on other servers."),
-    Cause.QUORUM: msg("Give the cluster a voting witness that does not fail with a node."),
-    Cause.NO_STORAGE: msg("Give every node redundant paths to the storage, and keep backups on separate storage."),
+    Cause.QUORUM: msg("Give the cluster a voting witness that does not fail with a server."),
+    Cause.NO_STORAGE: msg("Give every server redundant paths to the storage, and keep backups on separate storage."),
     Cause.MANUAL_FAILOVER: msg("Rehearse the manual failover."),
 }
 
@@ -98,13 +98,13 @@ def remedy_for(cause: Cause, design: Design | None = None) -> Message:
     if design is None or design.is_stretched or cause not in _AT_ONE_SITE:
         return _remedy(cause)
     if cause is Cause.NO_STORAGE and each_cluster(design)[0].pools:
-        return msg("Give every node the same drives and redundant networks, and keep backups outside the pool.")
+        return msg("Give every server the same drives and redundant networks, and keep backups outside the pool.")
     return _AT_ONE_SITE[cause]
 
 
 def incompatibility_remedy(misfit: Misfit) -> Message:
     if misfit is Misfit.VERSION:
-        return msg("Upgrade Windows Server on the older nodes.")
+        return msg("Upgrade Windows Server on the older servers.")
     return msg("Use servers with more cores, or give the largest VMs fewer vCPUs.")
 
 
@@ -113,14 +113,14 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
         case Cause.NOT_CLUSTERED:
             return msg("Make these VMs clustered roles.")
         case Cause.NO_NODE:
-            return msg("Add a node at another site.")
+            return msg("Add a server at another site.")
         case Cause.QUORUM:
             return msg(
                 "Give every site a path to a voting witness at a third site, and assign the votes so that the "
-                "remaining nodes keep a majority."
+                "remaining servers keep a majority."
             )
         case Cause.MEMORY:
-            return msg("Add memory to the nodes that take over, or lower the VMs' startup memory.")
+            return msg("Add memory to the servers that take over, or lower the VMs' startup memory.")
         case Cause.PROCESSORS | Cause.VERSION:
             return incompatibility_remedy(Misfit[cause.name])
         case Cause.NO_OWNER:
@@ -135,7 +135,7 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
             return msg("Give VMs that share storage the same possible owners, or give each its own LUN.")
         case Cause.NO_STORAGE:
             return msg(
-                "Provide a second node, with a path to a current copy of the storage, that survives this failure."
+                "Provide a second server, with a path to a current copy of the storage, that survives this failure."
             )
         case Cause.NO_COPY:
             return msg("Connect the sites with a link that carries replication.")
@@ -143,12 +143,12 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
             return msg("Replicate synchronously and keep the pairs synchronized.")
         case Cause.SUSPENDED:
             return msg(
-                "Give both arrays their own path to a mediator at a third site, and keep a node with a path to the "
+                "Give both arrays their own path to a mediator at a third site, and keep a server with a path to the "
                 "preferred array."
             )
         case Cause.MANUAL_FAILOVER:
             return msg(
-                "Make failover between sites automatic, or provide a node that can run the VMs at the same site."
+                "Make failover between sites automatic, or provide a server that can run the VMs at the same site."
             )
         case Cause.DISCONNECTED:
             return msg("Team two ports, and cable them to different switches.")

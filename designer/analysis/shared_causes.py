@@ -45,7 +45,7 @@ def _counted(design: Design, subjects: set[str]) -> Iterator[Message]:
     kinds = (
         (role_counts(vms), [vm.id for vm in vms]),
         (msg_n("{n} volume", "{n} volumes", len(lun_ids)), lun_ids),
-        (msg_n("{n} node", "{n} nodes", len(node_ids)), node_ids),
+        (msg_n("{n} server", "{n} servers", len(node_ids)), node_ids),
     )
     for count, element_ids in kinds:
         if element_ids:

@@ -32,7 +32,7 @@ _ANY: dict[FailureCase, Message | SiteText] = {
     FailureCase.SITE: SiteText(msg("If a site is lost"), msg("If a rack is lost")),
 }
 _ONLY = {
-    FailureKind.NODE: msg("If a node fails"),
+    FailureKind.NODE: msg("If a server fails"),
     FailureKind.LINK: msg("If a link or switch fails"),
     FailureKind.ARRAY: msg("If an array fails"),
 }

@@ -16,7 +16,7 @@ from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, fa
 
 Event = tuple[Instant, ...]
 FAILURE_TITLES: dict[FailureKind, Message | SiteText] = {
-    FailureKind.NODE: msg("A node fails"),
+    FailureKind.NODE: msg("A server fails"),
     FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
     FailureKind.LINK: msg("A link or switch fails"),
     FailureKind.ARRAY: msg("An array or drive fails"),

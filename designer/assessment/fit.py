@@ -120,9 +120,9 @@ def _unconfined_text(design: Design) -> Message | None:
     if reason := plan_of(design).reason_for_both_sites():
         why = reason
     elif primary_outlasts_components(design):
-        why = msg("no room at the primary site with a node down, or a fixed placement")
+        why = msg("no room at the primary site with a server down, or a fixed placement")
     else:
-        why = msg("the primary site depends on a single node, switch or route")
+        why = msg("the primary site depends on a single server, switch or route")
     return msg_n(
         "{n} VM that is restored from backup keeps both sites: {why}.",
         "{n} VMs that are restored from backup keep both sites: {why}.",

@@ -47,7 +47,7 @@ class Hardware(Struct, frozen=True):
     @property
     def size_text(self) -> Message:
         """``4 nodes × 48 cores, 768 GiB``; the totals if the nodes differ."""
-        nodes = msg_n("{n} node", "{n} nodes", self.nodes)
+        nodes = msg_n("{n} server", "{n} servers", self.nodes)
         if not self.lots:
             return nodes
         if self.unknown_size:

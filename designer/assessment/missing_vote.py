@@ -33,4 +33,4 @@ def missing_vote_text(design: Design, node: Node) -> Message | None:
     are_sites_equal = len(voting) == 2 and voting[0] == voting[1]
     if cluster.witness is not None and are_sites_equal:
         return msg("No vote, so that both sites have equal votes and the witness decides. It still runs VMs.")
-    return msg("No vote: the node does not count towards quorum. It still runs VMs.")
+    return msg("No vote: the server does not count towards quorum. It still runs VMs.")

@@ -52,7 +52,7 @@ OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
     Outcome.T_SPLIT: OutcomeWords(
         msg_in("outcome", "Split-brain risk"),
         Judgement.DOUBTFUL,
-        msg("forced failover to the other site while the isolated nodes can still write: risk of split brain"),
+        msg("forced failover to the other site while the isolated servers can still write: risk of split brain"),
     ),
     Outcome.M_X: OutcomeWords(_MANUAL_FAILOVER, Judgement.DOUBTFUL, msg("manual failover, replication up")),
     Outcome.M_T: OutcomeWords(
@@ -61,17 +61,17 @@ OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
     Outcome.Q: OutcomeWords(
         msg_in("outcome", "Manual restart"),
         Judgement.DOUBTFUL,
-        msg("quorum is lost; an administrator forces quorum on surviving nodes whose storage is writable"),
+        msg("quorum is lost; an administrator forces quorum on surviving servers whose storage is writable"),
     ),
     Outcome.QX: OutcomeWords(
         _MANUAL_FAILOVER,
         Judgement.DOUBTFUL,
-        msg("quorum is lost; an administrator forces quorum on the surviving nodes, replication up"),
+        msg("quorum is lost; an administrator forces quorum on the surviving servers, replication up"),
     ),
     Outcome.QT: OutcomeWords(
         _MANUAL_FAILOVER,
         Judgement.DOUBTFUL,
-        msg("quorum is lost; an administrator forces quorum on the surviving nodes, replication down"),
+        msg("quorum is lost; an administrator forces quorum on the surviving servers, replication down"),
     ),
     Outcome.O: OutcomeWords(msg_in("outcome", "Outage"), Judgement.BAD, msg("outage until repair")),
     Outcome.R: OutcomeWords(

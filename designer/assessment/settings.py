@@ -40,9 +40,9 @@ def _resiliency(design: Design) -> Iterator[ChangedSetting]:
     if longer_us := default.period_s * US_PER_S - isolation_us(design):
         time = duration_text(abs(longer_us))
         restart = (
-            msg("The VMs of failed nodes would restart {time} later.", time=time)
+            msg("The VMs of failed servers would restart {time} later.", time=time)
             if longer_us > 0
-            else msg("The VMs of failed nodes would restart {time} sooner.", time=time)
+            else msg("The VMs of failed servers would restart {time} sooner.", time=time)
         )
         if actual.isolation is Isolation.ALWAYS:
             yield ChangedSetting(
@@ -51,7 +51,7 @@ def _resiliency(design: Design) -> Iterator[ChangedSetting]:
         else:
             yield ChangedSetting("ResiliencyLevel", "1", "2", restart)
     quarantine = msg(
-        "A node that drops out {count} times in an hour would be quarantined for {time}.",
+        "A server that drops out {count} times in an hour would be quarantined for {time}.",
         count=default.quarantine_threshold,
         time=duration_text(default.quarantine_s * US_PER_S),
     )
@@ -86,7 +86,7 @@ def _heartbeats(design: Design) -> Iterator[ChangedSetting]:
         if (value := _heartbeat_text(actual, threshold)) == (usual := _heartbeat_text(default, threshold)):
             continue
         detection = msg(
-            "Where these settings apply, a silent node would count as failed after {default} instead of {time}.",
+            "Where these settings apply, a silent server would count as failed after {default} instead of {time}.",
             default=duration_text(tolerance_ms(default, threshold) * US_PER_MS),
             time=duration_text(tolerance_ms(actual, threshold) * US_PER_MS),
         )
@@ -111,7 +111,7 @@ def _quorum(design: Design) -> Iterator[ChangedSetting]:
         yield ChangedSetting("DynamicQuorum", "0", "1", recount)
     if voteless := [node.id for node in design.nodes if not node.votes]:
         value = with_label(named(design, voteless), 0)
-        yield ChangedSetting("NodeWeight", value, "1", msg("Every node would have a vote in the quorum."))
+        yield ChangedSetting("NodeWeight", value, "1", msg("Every server would have a vote in the quorum."))
 
 
 def _migration(design: Design) -> Iterator[ChangedSetting]:
@@ -123,7 +123,7 @@ def _migration(design: Design) -> Iterator[ChangedSetting]:
             "MaximumParallelMigrations" if by_cluster else "MaximumVirtualMachineMigrations",
             str(actual),
             str(default),
-            msg("A node would be drained with {count} at a time.", count=msg_n("{n} VM", "{n} VMs", default)),
+            msg("A server would be drained with {count} at a time.", count=msg_n("{n} VM", "{n} VMs", default)),
         )
     if transport_of(design) is not transport_of(as_installed):
         yield ChangedSetting(

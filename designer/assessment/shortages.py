@@ -44,8 +44,8 @@ PART_BY_TARGET = {
 """The part that is too small if this target is missed."""
 
 _SIZE_TITLES = {
-    SizedPart.MEMORY: msg("Memory of the nodes"),
-    SizedPart.CPU: msg("Cores of the nodes"),
+    SizedPart.MEMORY: msg("Memory of the servers"),
+    SizedPart.CPU: msg("Cores of the servers"),
     SizedPart.VOLUMES: msg("Storage capacity"),
     SizedPart.LINKS: msg("Link bandwidth"),
 }

@@ -22,7 +22,9 @@ _AFTER: dict[FailureCase, Message | SiteText] = {
 }
 _AFTER_BOTH = SiteText(msg("after a failed component or a lost site"), msg("after a failed component or a lost rack"))
 _ON_SITE = SiteText(msg("restart on site"), msg("restart in the rack"))
-_NODE_ON_SITE = SiteText(msg("a failed node's VMs restart on site"), msg("a failed node's VMs restart in their rack"))
+_NODE_ON_SITE = SiteText(
+    msg("a failed server's VMs restart on site"), msg("a failed server's VMs restart in their rack")
+)
 _NAMES = {
     "automatic-recovery": msg_in("target for", "automatic recovery"),
     "recovery": msg_in("target for", "recovery"),
@@ -61,7 +63,7 @@ _CLAIMS: dict[tuple[str, FailureCase | None], Message | SiteText] = {
     ("vcpu-ratio", None): msg("has enough cores for the VMs"),
     ("disk-space", None): msg("has enough disk space for the VMs"),
     ("restart-on-site", FailureCase.COMPONENT): SiteText(
-        msg("restarts a failed node's VMs at their own site"), msg("restarts a failed node's VMs in their own rack")
+        msg("restarts a failed server's VMs at their own site"), msg("restarts a failed server's VMs in their own rack")
     ),
 }
 

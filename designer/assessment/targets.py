@@ -260,7 +260,7 @@ def restart_on_site_checks(design: Design, nodes: tuple[Effect, ...]) -> Iterato
             msg_in("requirement", "required"),
             effect.impact.text,
             not missed,
-            msg("a failed node"),
+            msg("a failed server"),
             effect,
             case=FailureCase.COMPONENT,
         )
@@ -315,7 +315,7 @@ def _headroom(design: Design, room: Headroom | None) -> Iterator[TargetCheck]:
 
 
 def _any_loss(design: Design, room: Headroom) -> Message:
-    failure = worded_for(SiteText(msg("any node or site failure"), msg("any node or rack failure")), design)
+    failure = worded_for(SiteText(msg("any server or site failure"), msg("any server or rack failure")), design)
     return failure if room.lost else msg("normal operation")
 
 

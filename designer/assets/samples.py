@@ -85,7 +85,7 @@ SAMPLES: tuple[Sample, ...] = (
         "storage-replica",
         msg("Storage Replica: 2+2"),
         msg(
-            "On Windows Server 2025, the nodes replicate two CSVs in opposite directions. A VM that migrates to the "
+            "On Windows Server 2025, the servers replicate two CSVs in opposite directions. A VM that migrates to the "
             "other site leaves its CSV behind; moving the CSV reverses replication."
         ),
         caption=msg("Replication in both directions"),
@@ -104,7 +104,7 @@ SAMPLES: tuple[Sample, ...] = (
         msg("Votes and a witness at a third site"),
         msg(
             "Four clusters with a file share at a third site. In 1+1 and 2+2 the share makes failover automatic; in "
-            "2+1 it makes things worse, until one primary node gives up its vote."
+            "2+1 it makes things worse, until one primary server gives up its vote."
         ),
         caption=msg("Why a 2+1 needs care"),
     ),
@@ -128,9 +128,9 @@ SAMPLES: tuple[Sample, ...] = (
     ),
     Sample(
         "small-survivor",
-        msg("A small surviving node"),
+        msg("A small surviving server"),
         msg(
-            "The secondary site's only node is small. With static memory, some VMs stay off after the primary site "
+            "The secondary site's only server is small. With static memory, some VMs stay off after the primary site "
             "fails; with Dynamic Memory they all start and run under memory pressure."
         ),
         caption=msg("Static or Dynamic Memory"),

@@ -159,8 +159,8 @@ def print_figures(design: Design, console: Console, prices: PriceList = NO_PRICE
         row for state in memory_figures(design) for row in (_memory_row(design, state, node) for node in state.nodes)
     ]
     if rows:
-        console.section(msg("Node memory:"))
-        titles = (msg("failed"), msg("node"), msg("assigned to VMs"), msg("available"), msg("pressure"), msg("state"))
+        console.section(msg("Server memory:"))
+        titles = (msg("failed"), msg("server"), msg("assigned to VMs"), msg("available"), msg("pressure"), msg("state"))
         console.table(titles, rows)
     for state in memory_figures(design):
         if state.not_started and state.lost is not None:

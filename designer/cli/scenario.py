@@ -51,9 +51,9 @@ def add_scenario_options(options: Options) -> None:
     options.once("--move", metavar="VM", about=msg("planned move of a VM or another role; requires --to"))
     about_volume = msg("move a Cluster Shared Volume to another owner; requires --to")
     options.once("--move-volume", metavar="LUN", about=about_volume)
-    options.once("--to", metavar="NODE", about=msg("destination node"))
-    options.once("--drain", metavar="NODE", about=msg("drain all VMs from a node"))
-    options.flag("--failback", about=msg("fail VMs back to their preferred nodes"))
+    options.once("--to", metavar="NODE", about=msg("destination server"))
+    options.once("--drain", metavar="NODE", about=msg("drain all VMs from a server"))
+    options.flag("--failback", about=msg("fail VMs back to their preferred servers"))
     about_planned = msg("two clusters: shut the VMs down, send the last changes, reverse replication and boot")
     options.flag("--planned-failover", about=about_planned)
     about_fail = msg(

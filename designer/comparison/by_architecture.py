@@ -39,8 +39,8 @@ class Contender:
     needless_actions = frozenset[ActionKind]()
     """What it leaves out of another variant's scenario without a word."""
     any_node: Mapping[SiteRole, Message] = {
-        SiteRole.PRIMARY: msg("any primary node"),
-        SiteRole.SECONDARY: msg("any secondary node"),
+        SiteRole.PRIMARY: msg("any primary server"),
+        SiteRole.SECONDARY: msg("any secondary server"),
     }
 
     def without_latency_limit(self, _design: Design) -> Message | None:
@@ -105,7 +105,7 @@ class Contender:
 
 class _OneSite(Contender):
     moot_criteria = OF_TWO_SITES
-    any_node = dict.fromkeys(SiteRole, msg("any node"))
+    any_node = dict.fromkeys(SiteRole, msg("any server"))
     plain_counts = (2, 0)
 
     def quotable_counts(

@@ -14,7 +14,7 @@ from designer.planning.assumed_sizes import unknown_sentence
 ESTIMATED_COST = "estimated-cost"
 _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], CriterionValue]]] = {
     "node-loss": (
-        msg("Single-node failure (worst case)"),
+        msg("Single-server failure (worst case)"),
         "",
         lambda variant: metrics.worst_outcome(variant.design, variant.singles.of(FailureKind.NODE)),
     ),
@@ -46,7 +46,7 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Crite
         ),
     ),
     "not-started-after-site-and-node": (
-        SiteText(msg("VMs off after a site and then a node"), msg("VMs off after a rack and then a node")),
+        SiteText(msg("VMs off after a site and then a server"), msg("VMs off after a rack and then a server")),
         "",
         lambda variant: metrics.unless_unworkable(variant, metrics.left_off(variant.site_then_node)),
     ),
@@ -58,7 +58,7 @@ _CRITERIA: dict[str, tuple[Message | SiteText, str, Callable[[Assessment], Crite
             variant, metrics.with_target(metrics.blackout(variant.design), metrics.blackout_target_s(variant.design))
         ),
     ),
-    "rto-node-s": (msg("RTO after node failure"), "s", metrics.node_recovery),
+    "rto-node-s": (msg("RTO after server failure"), "s", metrics.node_recovery),
     "rto-site-s": (
         SiteText(msg("RTO after site failure"), msg("RTO after rack failure")),
         "s",

@@ -64,7 +64,7 @@ def site_outcome(variant: Assessment) -> CriterionValue:
 
 def node_recovery(variant: Assessment) -> CriterionValue:
     """Return the longest outage after a failed node, unless its VMs would need a failover that cannot work."""
-    cell = worst_recovery(variant, FailureKind.NODE, msg("This figure covers node failures only."))
+    cell = worst_recovery(variant, FailureKind.NODE, msg("This figure covers server failures only."))
     if any(row.cannot_work for row in judged_table(variant).of(RowId.SERVER)):
         return replace(_cannot_work(variant), target=cell.target)
     return cell
@@ -145,7 +145,7 @@ def fewest_votes(design: Design, losses: Sequence[Survivors]) -> CriterionValue:
     loss = min(losses, key=lambda loss: (loss.votes.left - loss.votes.need, loss.votes.left))
     votes, event = loss.votes, loss.effect.title
     if not votes.nodes:
-        return CriterionValue(0, msg("Failure: {event}. No node is left.", event=event), counted=0)
+        return CriterionValue(0, msg("Failure: {event}. No server is left.", event=event), counted=0)
     voters = [as_message(design.name_of(node_id)) for node_id in votes.nodes]
     if votes.reaches_witness:
         voters.append(msg("the witness"))
@@ -183,7 +183,7 @@ def highest_pressure(design: Design, losses: Sequence[Survivors]) -> CriterionVa
         return CriterionValue(None, msg("Failure: {event}. No VM is running.", event=event))
     use, node = use_text(pool.needed_mib, pool.available_mib), fullest(left)
     text = msg("Failure: {event}. The VMs on {node} need {use}.", event=event, node=named(design, pool.nodes), use=use)
-    most = msg("The fullest node is {node}, with {use}.", node=design.name_of(node.node), use=node.use)
+    most = msg("The fullest server is {node}, with {use}.", node=design.name_of(node.node), use=node.use)
     target = design.cluster.targets.headroom_percent
     is_tight = left.fit is Fit.ENOUGH and target is not None and pool.free_percent < target
     return CriterionValue(
@@ -211,7 +211,7 @@ def headroom(variant: Assessment) -> CriterionValue:
     """Return today's free memory in per cent after the worst failure; weights consider only the target."""
     design, room = variant.design, variant.headroom
     if room is None:
-        return CriterionValue(None, msg("No VM runs after a node or site failure."))
+        return CriterionValue(None, msg("No VM runs after a server or site failure."))
     target = design.cluster.targets.headroom_percent
     is_met = room.meets(target)
     return CriterionValue(
@@ -249,7 +249,7 @@ def without_memory(design: Design, effect: Effect | None) -> CriterionValue:
     off = effect.not_started
     if not off:
         return CriterionValue(
-            0, msg("Failure: {event}. All VMs fit into the memory of the surviving nodes.", event=effect.title)
+            0, msg("Failure: {event}. All VMs fit into the memory of the surviving servers.", event=effect.title)
         )
     names = tuple(design.name_of(vm_id) for vm_id in off)
     why = with_full_stop(with_label(stay_off_note(design, len(off)), names))

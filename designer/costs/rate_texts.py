@@ -32,7 +32,7 @@ _TEXTS: Mapping[Rate, tuple[Message, Message]] = {
     Rate.FCIP_GATEWAY: (msg("FCIP gateway"), _ONCE),
     Rate.WITNESS: (msg("Witness or mediator"), _ONCE),
     Rate.WITNESS_LINK_YEARLY: (msg("Link to the witness"), _YEARLY),
-    Rate.ENABLER_LICENCE: (msg("Cluster Enabler licence, per node"), _ONCE),
+    Rate.ENABLER_LICENCE: (msg("Cluster Enabler licence, per server"), _ONCE),
     Rate.ARRAY_LICENCE: (msg("Replication licence, per array"), _ONCE),
     Rate.REPLICATION_PRODUCT: (msg("Third-party replication, base price"), _ONCE),
     Rate.REPLICATION_VM_YEARLY: (msg("Third-party replication, per VM"), _YEARLY),

@@ -93,8 +93,8 @@ def _hosts(design: Design, words: DefaultNames) -> tuple[NextStep, ...]:
         return _sites(design, words), _nodes(design, words)
     site = NextStep("sites", msg("A site"), bool(main_sites(design)), msg("Add a site"))
     missing = missing_parts.nodes(design, words)
-    button = msg("Add nodes") if missing[1:] else msg("Add a node")
-    nodes = NextStep("nodes", msg("Nodes"), bool(design.nodes) and not missing, button)
+    button = msg("Add servers") if missing[1:] else msg("Add a server")
+    nodes = NextStep("nodes", msg("Servers"), bool(design.nodes) and not missing, button)
     return _adding(design, site, missing_parts.sites(design, words)), _adding(design, nodes, missing)
 
 
@@ -129,7 +129,7 @@ def _sites(design: Design, words: DefaultNames) -> NextStep:
 def _nodes(design: Design, words: DefaultNames) -> NextStep:
     title = plan_for(platform_of(design).product).nodes_goal
     nodes = missing_parts.nodes(design, words)
-    button = msg("Add a node") if len(nodes) == 1 else msg("Add nodes")
+    button = msg("Add a server") if len(nodes) == 1 else msg("Add servers")
     return _adding(design, NextStep("nodes", title, len(main_sites(design)) == 2 and not nodes, button), nodes)
 
 

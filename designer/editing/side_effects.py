@@ -29,7 +29,7 @@ from designer.planning.sizing.distance import is_distance_assumed
 _MOST_NAMED = 2
 _COUNT_TEXTS: dict[type, Callable[[int], Message]] = {
     Site: lambda n: msg_n("{n} site", "{n} sites", n),
-    Node: lambda n: msg_n("{n} node", "{n} nodes", n),
+    Node: lambda n: msg_n("{n} server", "{n} servers", n),
     Array: lambda n: msg_n("{n} array", "{n} arrays", n),
     LunPair: lambda n: msg_n("{n} volume", "{n} volumes", n),
     ConsistencyGroup: lambda n: msg_n("{n} consistency group", "{n} consistency groups", n),

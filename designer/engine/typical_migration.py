@@ -61,7 +61,7 @@ def simulate_migration(design: Design) -> tuple[Timeline | None, Message | None]
     """Return the run of the typical migration, or why there is none."""
     scenario = typical_migration(design)
     if scenario is None:
-        return None, msg("The design has no clustered VM at the primary site, or no node at the secondary site.")
+        return None, msg("The design has no clustered VM at the primary site, or no server at the secondary site.")
     return try_migration(design, scenario)
 
 

@@ -151,7 +151,7 @@ def _other_nodes(
     if rest := nodes[len(shown) :]:
         lost = sum(state.node(node.id).condition in NODE_FAULTS for node in rest)
         note = msg("{n} down", n=lost) if lost else counted(sum(hosted[node.id] for node in rest), roles=roles)
-        title = msg_n("+{n} node", "+{n} nodes", len(rest))
+        title = msg_n("+{n} server", "+{n} servers", len(rest))
         marks = _small_card(box, (title, note), lettering, failed=bool(lost))
         yield item(f"{rest[0].site}:more", rest[0].site, (*marks, _small_front(box, NodeStatus.UP)))
 

@@ -117,7 +117,7 @@ def finale_scene(
     rounds = comparison.across.rounds
     has_chart = len(rounds) > 1
     columns = _COLUMNS if has_chart else _WIDE_COLUMNS
-    twin = msg("No other node of the site can take the VM, so a twin of {node} is assumed.", node=comparison.source)
+    twin = msg("No other server of the site can take the VM, so a twin of {node} is assumed.", node=comparison.source)
     footnote = sentences(msg("* Rests on assumed durations."), twin if comparison.neighbour is None else None)
     marks = (
         card(Rect(1, 1, _WIDTH - 2, _HEIGHT - 2), 10, Role.PANEL, Stroke(Role.LINE)),

@@ -249,7 +249,7 @@ def read_collected(contents: Contents) -> CollectedCluster:
         raise InventoryUnreadable(
             "not-collected",
             msg(
-                "{name} is not the output of the Hyper-V collector. Run hyper-v.ps1 on a cluster node and use the "
+                "{name} is not the output of the Hyper-V collector. Run hyper-v.ps1 on a cluster server and use the "
                 "file that it writes.",
                 name=contents.name,
             ),

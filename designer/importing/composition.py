@@ -186,7 +186,7 @@ def _era_of(mapping: NodeMapping, options: ImportOptions) -> tuple[Era, tuple[Me
         return eras.most_common(1)[0][0], ()
     product = options.storage
     era = ASSUMED_ERA if product is None or runs_on(product, ASSUMED_ERA) else product.first_era
-    return era, (msg("Nodes run {system}.", system=facts(era).label),)
+    return era, (msg("Servers run {system}.", system=facts(era).label),)
 
 
 def _with_unknown_sizes(design: Design, mapping: NodeMapping) -> Design:
@@ -278,7 +278,7 @@ def _with_enough_processors(
     nodes = tuple(_widened(node, hosts[node.id], vcpus) for node in design.nodes)
     if nodes == design.nodes:
         return design, ()
-    text = msg("Nodes with unknown CPUs are assumed to have enough cores for the largest VM ({n} vCPUs).", n=vcpus)
+    text = msg("Servers with unknown CPUs are assumed to have enough cores for the largest VM ({n} vCPUs).", n=vcpus)
     return design.evolve(nodes=nodes), (text,)
 
 

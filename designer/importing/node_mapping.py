@@ -128,7 +128,7 @@ def _lines(hosts: Iterable[Host], placement: HostPlacement, mapped: Iterable[Map
         elif placement.roles[host.name] is None:
             lines.append(replace(line, reason=NO_SITE))
         else:
-            reason = msg("exceeds the limit of {most} nodes per site", most=MAX_NODES_PER_SITE)
+            reason = msg("exceeds the limit of {most} servers per site", most=MAX_NODES_PER_SITE)
             lines.append(replace(line, reason=reason))
     return tuple(lines)
 
@@ -172,7 +172,7 @@ def _plan_empty_sites(sites: dict[SiteRole, list[Host]], machines: Sequence[Mach
             msg(
                 "The inventory has no host for one of the sites; planned there: {nodes}, identical to the largest "
                 "host.",
-                nodes=msg_n("{n} node", "{n} nodes", count),
+                nodes=msg_n("{n} server", "{n} servers", count),
             )
         ]
     count, needed = 2, _needed_mib(machines)
@@ -181,7 +181,7 @@ def _plan_empty_sites(sites: dict[SiteRole, list[Host]], machines: Sequence[Mach
     for role in bare:
         letter = "P" if role is SiteRole.PRIMARY else "S"
         sites[role] += [Host(f"{letter}{number}") for number in range(1, count + 1)]
-    return [msg("The inventory lists no hosts; {n} nodes are planned at each site.", n=count)]
+    return [msg("The inventory lists no hosts; {n} servers are planned at each site.", n=count)]
 
 
 def _size_memory(sites: dict[SiteRole, list[Host]], machines: Sequence[Machine]) -> list[Message]:
@@ -194,7 +194,7 @@ def _size_memory(sites: dict[SiteRole, list[Host]], machines: Sequence[Machine])
         sites[role] = [host if host.memory_mib else replace(host, memory_mib=size) for host in hosts]
     return [
         msg(
-            "Nodes of unknown size have {memory}: enough for either site to run all VMs after one node fails.",
+            "Servers of unknown size have {memory}: enough for either site to run all VMs after one server fails.",
             memory=memory_text(size),
         )
     ]

@@ -287,7 +287,7 @@ def _assumptions(housed: Sequence[_PlacedVm], *, own_luns: bool) -> list[Message
         )
     if moved := [placed.name for placed in housed if placed.machine.host not in {"", placed.post.host.name}]:
         assumptions.append(
-            msg("VMs of hosts beyond the node limit run on the other nodes: {vms}.", vms=first_few(moved))
+            msg("VMs of hosts beyond the server limit run on the other servers: {vms}.", vms=first_few(moved))
         )
     if unsized := [placed.name for placed in housed if not placed.machine.memory_mib]:
         assumptions.append(

@@ -26,7 +26,7 @@ def add_placeholder(design: _Plain, lost_id: str) -> Message | None:
         nics = [{"network": network["id"]} for network in design.get("networks", [])]
         design["nodes"] = [*nodes, {**blank, "site": site, "nics": nics}]
         return msg(
-            "A node of {design}. Its VMs are now on the placeholder “{name}”; re-enter its specifications.",
+            "A server of {design}. Its VMs are now on the placeholder “{name}”; re-enter its specifications.",
             **_names(blank, label),
         )
     copies = (lun.get(side) or {} for lun in design.get("luns", []) for side in ("r1", "r2"))

@@ -334,7 +334,7 @@ def check_node_counts(code: str, *counts: int) -> None:
     """Raise a ``DesignerError`` with this code unless a site can have each of these numbers of nodes."""
     for count in counts:
         if not 1 <= count <= MAX_NODES_PER_SITE:
-            message = msg("A site must have 1 to {most} nodes, not {count}.", most=MAX_NODES_PER_SITE, count=count)
+            message = msg("A site must have 1 to {most} servers, not {count}.", most=MAX_NODES_PER_SITE, count=count)
             raise DesignerError(code, message)
 
 
@@ -356,7 +356,7 @@ def _check(blueprint: Blueprint) -> None:
             raise DesignerError(
                 "blueprint-vote",
                 msg(
-                    "Cannot remove the vote of unknown node “{node}”; the nodes are {known}.",
+                    "Cannot remove the vote of unknown server “{node}”; the servers are {known}.",
                     node=node_id,
                     known=tuple(sorted(names)),
                 ),
@@ -368,7 +368,7 @@ def site_misfit(product: StorageProduct | None, secondary: int, witness: Witness
     """Say why the product or the witness does not suit this many nodes at the secondary site."""
     if secondary:
         return (
-            msg("Two sites need replication; choose a product, or no secondary nodes.")
+            msg("Two sites need replication; choose a product, or no secondary servers.")
             if product and product.is_for_one_site
             else None
         )
@@ -453,7 +453,7 @@ def _sufficient_node_mib(blueprint: Blueprint) -> int:
         raise DesignerError(
             "blueprint-memory",
             msg(
-                "No node can host {count} VMs of {memory} MiB: the maximum node memory is {most} MiB.",
+                "No server can host {count} VMs of {memory} MiB: the maximum server memory is {most} MiB.",
                 count=blueprint.vms,
                 memory=blueprint.vm_memory_mib,
                 most=MOST_NODE_MIB,

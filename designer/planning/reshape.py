@@ -310,7 +310,8 @@ def _main_sites(design: Design) -> _MainSites:
         raise DesignerError(
             "shape-sites",
             msg(
-                "To explore configurations, {design} needs a primary and a secondary site with at least one node each.",
+                "To explore configurations, {design} needs a primary and a secondary site with at least one server "
+                "each.",
                 design=design.label,
             ),
             subjects=(design.id,),

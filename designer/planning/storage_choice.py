@@ -125,7 +125,7 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
         if choice.interval_s not in INTERVALS_S:
             return msg("Hyper-V Replica replicates every 30, 300 or 900 seconds; other intervals need another product.")
     if paths and choice.paths not in paths:
-        return msg("{product} needs paths from every node to both arrays; use uniform paths.", product=product.label)
+        return msg("{product} needs paths from every server to both arrays; use uniform paths.", product=product.label)
     if places and choice.mediator not in places:
         return msg("{product} has no mediator in the cloud; place it at a third site.", product=product.label)
     return None

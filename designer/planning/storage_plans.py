@@ -117,7 +117,7 @@ class StoragePlan:
 
     # Size of the cluster
 
-    nodes_goal: ClassVar[Message] = msg("Nodes at both sites")
+    nodes_goal: ClassVar[Message] = msg("Servers at both sites")
     location_km: ClassVar[int | None] = None
     """The extent of the one location in which all nodes must be; None if the sites may be apart."""
 
@@ -239,7 +239,7 @@ class _Campus(_OnDrives):
 
     copy_counts = (2, 4)
     has_equal_sites = True
-    nodes_goal = msg("Equal nodes in both racks")
+    nodes_goal = msg("Equal servers in both racks")
     location_km = limits.CAMPUS_KM.value
 
     def reason_for_both_sites(self) -> Message:
@@ -273,7 +273,7 @@ class _Campus(_OnDrives):
 
     def size_misfit(self, product: StorageProduct, label: str) -> Message:
         return msg(
-            "{product} needs two equal racks, from 1+1 to {most}+{most} nodes, not {label}.",
+            "{product} needs two equal racks, from 1+1 to {most}+{most} servers, not {label}.",
             product=product.label,
             most=MOST_RACK_NODES,
             label=label,
@@ -331,7 +331,7 @@ class _Stretch(_ReplicatedByNodes, _AtEachSite):
 
     def size_misfit(self, product: StorageProduct, label: str) -> Message:
         return msg(
-            "{product} needs two equal sites, from {least}+{least} to {most}+{most} nodes, not {label}.",
+            "{product} needs two equal sites, from {least}+{least} to {most}+{most} servers, not {label}.",
             product=product.label,
             least=STRETCH_SITE_NODES[0],
             most=STRETCH_SITE_NODES[-1],
@@ -397,8 +397,8 @@ class _SitePools(_AtEachSite, _Unreplicated):
 
     def copies_misfit(self, copies: Copies, site_nodes: int) -> Message | None:
         if copies == 4 and site_nodes != 2:
-            return msg("Four copies are a nested mirror, which needs exactly two nodes.")
-        return msg("Three copies need at least three nodes.") if copies == 3 and site_nodes < 3 else None
+            return msg("Four copies are a nested mirror, which needs exactly two servers.")
+        return msg("Three copies need at least three servers.") if copies == 3 and site_nodes < 3 else None
 
     def site_nodes(self, era: Era) -> range:
         return range(1, POOL_NODES.stop)
@@ -407,7 +407,7 @@ class _SitePools(_AtEachSite, _Unreplicated):
         return max(self._pool_sizes(primary, secondary), default=0) in POOL_NODES
 
     def size_misfit(self, product: StorageProduct, label: str) -> Message:
-        return msg("Storage Spaces Direct needs a cluster of 2 to {most} nodes.", most=POOL_NODES[-1])
+        return msg("Storage Spaces Direct needs a cluster of 2 to {most} servers.", most=POOL_NODES[-1])
 
     def _copies_at(self, design: Design, site_id: str, chosen: Copies) -> Copies:
         """Return the number of copies in the site's pool. ``chosen`` is meant for the first pool.

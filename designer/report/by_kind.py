@@ -49,9 +49,9 @@ _SWITCHING_TIMINGS = frozenset(
     )
 )
 _FOUR_COPIES = msg(
-    "For four copies Microsoft states more, and the results follow it: the surviving rack tolerates one further failed "
-    "drive, or node if it has several. The cluster still needs its own quorum, which a rack and a node failing at the "
-    "same moment take away."
+    "For four copies Microsoft states more, and the results follow it: the surviving rack tolerates one further "
+    "failed drive, or server if it has several. The cluster still needs its own quorum, which a rack and a server "
+    "failing at the same moment take away."
 )
 
 
@@ -102,9 +102,9 @@ class StorageTexts:
 class _ReplicaTexts(StorageTexts):
     def principle(self, product: StorageProduct) -> Message:
         return msg(
-            "Storage Replica replicates the volumes between the sites. The nodes send the writes over SMB, so "
-            "replication needs a running node at each site. Its direction follows the owner of the volume; a VM on a "
-            "Cluster Shared Volume can run at the other site, with its I/O redirected over the link."
+            "Storage Replica replicates the volumes between the sites. The servers send the writes over SMB, so "
+            "replication needs a running server at each site. Its direction follows the owner of the volume; a VM on "
+            "a Cluster Shared Volume can run at the other site, with its I/O redirected over the link."
         )
 
     def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
@@ -170,8 +170,9 @@ class _PoolTexts(StorageTexts):
 
     def principle(self, product: StorageProduct) -> Message:
         return msg(
-            "Storage Spaces Direct joins the drives of all nodes into one pool and keeps copies of every volume in "
-            "both racks. Every node can use every volume, so a VM moves between the racks without a storage operation."
+            "Storage Spaces Direct joins the drives of all servers into one pool and keeps copies of every volume in "
+            "both racks. Every server can use every volume, so a VM moves between the racks without a storage "
+            "operation."
         )
 
     def pooling(self, label: str) -> Message:
@@ -188,9 +189,9 @@ class _PoolTexts(StorageTexts):
 
     def quorum(self, design: Design, product: StorageProduct) -> Message:
         text = msg(
-            "The pool has a quorum of its own: the surviving nodes need more than half of its drives, or exactly "
-            "half and the owner of the pool. It follows the cluster's decision, so the two cannot choose "
-            "different racks."
+            "The pool has a quorum of its own: the surviving servers need more than half of its drives, or exactly "
+            "half and the owner of the pool. It follows the cluster's decision, so the two cannot choose different "
+            "racks."
         )
         return sentences(text, _FOUR_COPIES) if has_four_copies(design) else text
 
@@ -200,7 +201,7 @@ class _PoolTexts(StorageTexts):
 
 class _StretchedPoolTexts(_ReplicaTexts):
     def principle(self, product: StorageProduct) -> Message:
-        pools = msg("Storage Spaces Direct joins the drives of each site's nodes into a pool that only they can use.")
+        pools = msg("Storage Spaces Direct joins the drives of each site's servers into a pool that only they can use.")
         return sentences(pools, super().principle(product))
 
     def pooling(self, label: str) -> Message:
@@ -220,8 +221,8 @@ class _StretchedPoolTexts(_ReplicaTexts):
     def quorum(self, design: Design, product: StorageProduct) -> Message:
         return msg(
             "The volumes come online at the site that has the cluster's quorum. Each pool also has a quorum of its "
-            "own: the site's surviving nodes need more than half of its drives, or exactly half and the owner of the "
-            "pool."
+            "own: the site's surviving servers need more than half of its drives, or exactly half and the owner of "
+            "the pool."
         )
 
     def network(self) -> Iterator[Message]:

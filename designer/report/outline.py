@@ -71,7 +71,7 @@ def listed_title(project: Project, profile: Profile, key: str, design: Design | 
     if profile is Profile.HLD and key in HLD_TITLES:
         return HLD_TITLES[Chapter(key)]
     if key == Chapter.SITES and Chapter.NETWORKS in set(chapters_of(profile)) - omitted_chapters(details, profile):
-        return msg("Sites, nodes and VMs")
+        return msg("Sites, servers and VMs")
     chapter = generated_chapter(key)
     return chapter_title(details, key) if chapter is None else heading_in(design or project.main_design(), chapter)
 

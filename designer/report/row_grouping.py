@@ -122,9 +122,9 @@ def _effect(row: Row) -> tuple[object, ...]:
 
 def _merged_row(design: Design, kind: tuple[str, ...], row: Row) -> Row:
     title = (
-        msg("any node at {site}", site=design.name_of(kind[0]))
+        msg("any server at {site}", site=design.name_of(kind[0]))
         if len(kind) == 1
-        else msg("any two nodes, one at each site")
+        else msg("any two servers, one at each site")
     )
     reason = msg("For example {event}: {reason}", event=row.title, reason=row.verdict.reason)
     return replace(row, title=title, verdict=replace(row.verdict, reason=reason))

@@ -89,9 +89,9 @@ def sides_text(design: Design, luns: list[LunPair]) -> Message:
 def paths_text(design: Design) -> Message:
     remote = {link.node for link in design.san_links if design.array(link.array).site != design.node(link.node).site}
     if not remote:
-        return msg("local: each node reaches only the array of its site, and needs CSV redirection if that fails")
+        return msg("local: each server reaches only the array of its site, and needs CSV redirection if that fails")
     if len(remote) == len(design.nodes):
-        return msg("uniform: each node reaches both arrays, and MPIO changes paths if one fails")
+        return msg("uniform: each server reaches both arrays, and MPIO changes paths if one fails")
     ids = (node.id for node in design.nodes if node.id in remote)
     return msg("mixed: both arrays are reachable only from {nodes}", nodes=named(design, ids))
 

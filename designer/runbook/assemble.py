@@ -70,7 +70,7 @@ def runbook_procedures(design: Design, dialect: Dialect | None = None) -> Design
     """Return the design's procedures, none of which is simulated yet. Raises as :func:`assemble` does."""
     if not design.nodes:
         raise ReportFailed(
-            "runbook-empty", msg("{design} has no nodes, so no runbook can be generated.", design=design.label)
+            "runbook-empty", msg("{design} has no servers, so no runbook can be generated.", design=design.label)
         )
     return procedures_of(design, dialect_of(design) if dialect is None else dialect)
 
@@ -97,7 +97,7 @@ def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:
     eras = list(Dialect)
     if eras.index(dialect) > eras.index(dialect_of(design)):
         yield msg(
-            "The commands are for {systems}, but some nodes run an older version that does not support all of them.",
+            "The commands are for {systems}, but some servers run an older version that does not support all of them.",
             systems=dialect.label,
         )
     patterns = cmdlets.patterns_in(design)

@@ -248,7 +248,7 @@ def resume() -> RunbookCommand:
 def force_quorum(node: Node, dialect: Dialect) -> RunbookCommand:
     """Start the cluster on one node without a majority; up to 2012 the switch is ``-FixQuorum``, later an alias."""
     text = f"Start-ClusterNode -Name {quoted(node.name)} {_force_switch(dialect)}"
-    return RunbookCommand(text, ("S60", "S42"), runs_on=msg("node {node}", node=node.name))
+    return RunbookCommand(text, ("S60", "S42"), runs_on=msg("server {node}", node=node.name))
 
 
 def force_local_quorum(dialect: Dialect) -> RunbookCommand:
@@ -261,7 +261,7 @@ def join_locally(dialect: Dialect) -> RunbookCommand:
     if not dialect.knows_hyper_v_cmdlets:
         return join((), dialect)
     text = f"{_STOP_SERVICE}\n{_START_LOCALLY} -PreventQuorum"
-    return RunbookCommand(text, ("S60", "S42"), by_hand=True, runs_on=msg("each node that joins"))
+    return RunbookCommand(text, ("S60", "S42"), by_hand=True, runs_on=msg("each server that joins"))
 
 
 def _force_switch(dialect: Dialect) -> str:
@@ -274,7 +274,7 @@ def join(nodes: Iterable[Node], dialect: Dialect) -> RunbookCommand:
     2008 R2 has no cmdlet for this: a hotfix (S45) adds a service switch, which must be run on each node.
     """
     if not dialect.knows_hyper_v_cmdlets:
-        return RunbookCommand("net start clussvc /pq", ("S45",), by_hand=True, runs_on=msg("each node that joins"))
+        return RunbookCommand("net start clussvc /pq", ("S45",), by_hand=True, runs_on=msg("each server that joins"))
     lines = []
     for node in nodes:
         name = quoted(node.name)
@@ -288,8 +288,10 @@ def joining_notes(dialect: Dialect) -> tuple[Message, ...]:
     if dialect.knows_hyper_v_cmdlets:
         return ()
     return (
-        msg("Run the command on each node that is not Up. If its Cluster service is already running, stop it first."),
-        msg("/pq requires hotfix KB2494036. Without it, start a node only when it can reach the nodes that are Up."),
+        msg("Run the command on each server that is not Up. If its Cluster service is already running, stop it first."),
+        msg(
+            "/pq requires hotfix KB2494036. Without it, start a server only when it can reach the servers that are Up."
+        ),
     )
 
 

@@ -231,10 +231,10 @@ def own_clusters(design: Design) -> tuple[Design, ...]:
     return tuple(cluster for cluster in each_cluster(design) if cluster.nodes)
 
 
-ANY_NODE = msg("any running node")
-EVERY_NODE = msg("every node")
+ANY_NODE = msg("any running server")
+EVERY_NODE = msg("every server")
 EVERY_ARRAY = msg("every array")
-EVERY_CONSOLE = msg("the console of every node")
+EVERY_CONSOLE = msg("the console of every server")
 NETWORK_DEVICES = msg("the switches, routers and firewalls")
 
 FORCE_QUORUM = msg("Force quorum")
@@ -244,7 +244,7 @@ UNPLANNED, PARTIAL = msg("Unplanned failover"), msg("Partial failover")
 """Titles of the procedures that others refer to."""
 
 SESSION = msg(
-    "On a node, use an elevated Windows PowerShell session at the console or by Remote Desktop. Several cluster "
+    "On a server, use an elevated Windows PowerShell session at the console or by Remote Desktop. Several cluster "
     "cmdlets fail in a remote PowerShell session and in PowerShell 7."
 )
 WHERE = sentences(msg("Each step says where it runs."), SESSION)

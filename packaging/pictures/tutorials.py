@@ -9,7 +9,7 @@ from pictures.user import User
 
 def drawing(user: User) -> None:
     user.click("Draw a cluster")
-    for label, across in (("Site", 0.2), ("Site", 0.8), ("Node", 0.1), ("Node", 0.3), ("Node", 0.7), ("VM", 0.1)):
+    for label, across in (("Site", 0.2), ("Site", 0.8), ("Server", 0.1), ("Server", 0.3), ("Server", 0.7), ("VM", 0.1)):
         user.place(label, across, 0.4)
     user.confirm()
     user.shoot("drawing-steps")
@@ -43,7 +43,7 @@ def article(user: User) -> None:
     user.tab("Vote table")
     user.shoot("article-votes")
     user.menu("Add variants…")
-    user.type("Nodes per site", "1+1, 2+2")
+    user.type("Servers per site", "1+1, 2+2")
     user.choose("Witness", "File share at a third site")
     user.click("Add 2 variants")
     user.click("Compare")
@@ -136,8 +136,8 @@ def patch_night(user: User) -> None:
     user.click("Scenario")
     user.pick("Patch night")
     user.line("Shut down S1")
-    user.click("A node, 5 VMs restart on site, P1")
-    user.line("Failure: node P1")
+    user.click("A server, 5 VMs restart on site, P1")
+    user.line("Failure: server P1")
     user.shoot("patch-night-failure")
     user.click("Show in document and slides")
     user.type("Name", "P1 fails on a patch night")

@@ -68,8 +68,8 @@ def test_chapters_that_are_named_are_left_out(tmp_path: Path) -> None:
     whole = written(tmp_path / "a.pdf", "lan-cut", "--profile", "lld")
     short = written(tmp_path / "b.pdf", "lan-cut", "--profile", "lld", "--without", "runbook", "--without", "nodes")
 
-    assert {"Runbook", "Node configuration"} <= _chapters(whole)
-    assert _chapters(whole) - _chapters(short) == {"Runbook", "Node configuration"}
+    assert {"Runbook", "Server configuration"} <= _chapters(whole)
+    assert _chapters(whole) - _chapters(short) == {"Runbook", "Server configuration"}
 
 
 def _chapters(data: bytes) -> set[str]:

@@ -286,7 +286,7 @@ def test_build_works_where_windows_translates_groups_and_test_categories(tmp_pat
         "core": {"Type": "if ((Get-ClusterGroup -Name 'Clustergruppe').OwnerNode.Name -ne 'S1') { throw 'Not moved' }"},
     }
     titles = [str(step.title) for step in assemble(design).procedures[0].steps]
-    acts["build"]["From"] = titles.index("Validate the nodes") + 1
+    acts["build"]["From"] = titles.index("Validate the servers") + 1
 
     run = Run(design, perform(design, acts, tmp_path, german), tmp_path)
 

@@ -66,7 +66,7 @@ def memory(controller):
 def test_one_notice_reports_the_sizes_and_keeps_them_in_the_same_step(controller, notices, project):
     controller.run(SetFact(controller.design_id, "growth", 100))
     (notice,) = notices
-    assert "N2: Memory per node 512\u00a0GiB → 1,024\u00a0GiB" in str(notice.message)
+    assert "N2: Memory per server 512\u00a0GiB → 1,024\u00a0GiB" in str(notice.message)
     assert "Sizes also changed in N3. In N2, the quotation no longer applies to the changed servers." in str(
         notice.message
     )
@@ -166,7 +166,7 @@ def test_the_menu_sets_and_releases_the_values_of_one_variant(open_window, works
 
     window.actions_set.trigger("variant.release_values")
     assert memory(controller) == [1024, 512]
-    assert str(window.strip.notice.message).startswith("N2: Memory per node 512\u00a0GiB → 1,024")
+    assert str(window.strip.notice.message).startswith("N2: Memory per server 512\u00a0GiB → 1,024")
 
 
 def test_the_stored_shortcut_of_a_removed_action_is_free_again():

@@ -135,7 +135,7 @@ def test_a_change_of_product_says_what_changed(controller, context, notices):
     controller.run(SetPlatform(controller.design_id, Platform(storage=HYPER_V_REPLICA.id)))
 
     (notice,) = notices
-    assert "Nodes without a vote" not in context.text(notice.message)
+    assert "Servers without a vote" not in context.text(notice.message)
     assert "Storage product: Pure ActiveCluster → Hyper-V Replica." in context.text(notice.message)
     assert "Host paths" not in context.text(notice.message)
 

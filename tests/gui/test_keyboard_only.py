@@ -117,7 +117,7 @@ def test_the_articles_two_plus_one_without_a_mouse(
         hands.go_to(site)
         hands.insert("Array", f"Array {site}")
         for name in names:  # what comes goes beside what is selected
-            hands.insert("Node", name)
+            hands.insert("Server", name)
     hands.connect("Array Praha", "Array Brno")
     hands.connect("Praha", "Brno")  # a third link; two routes came with the site
     for node, numbers in (("P1", "123"), ("P2", "456")):

@@ -205,4 +205,4 @@ def test_the_tidy_button_puts_a_moved_node_back_in_line(window, workspace) -> No
 def test_a_suggested_file_name_has_the_short_title_the_variant_and_the_scenario(controller, project) -> None:
     controller.adopt(project.evolve(title="Hyper-V across two sites: 1+1, 2+2 or 2+1"), None)
 
-    assert stem_of_variant(controller, "Failure: node P1") == "Hyper-V across two sites 2+1 Failure node P1"
+    assert stem_of_variant(controller, "Failure: server P1") == "Hyper-V across two sites 2+1 Failure server P1"

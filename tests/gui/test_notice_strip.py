@@ -68,7 +68,7 @@ def test_an_edit_settles_no_trouble_outside_the_document(window: MainWindow, wor
     assert window.strip.isVisible()
 
 
-@pytest.mark.parametrize(("other", "stays"), [(None, False), (msg("Add as nodes"), True)])
+@pytest.mark.parametrize(("other", "stays"), [(None, False), (msg("Add as servers"), True)])
 def test_a_question_waits_for_its_answer(window: MainWindow, qtbot, other, stays) -> None:
     window.strip._leave.setInterval(1)
 

@@ -143,7 +143,7 @@ def test_numbers_become_a_blueprint(new_cluster):
     )
     assert blueprint == entered
     assert blueprint.witness == "third"
-    assert "votes: 5" in new_cluster.summary.text(), "two nodes at each site and the share"
+    assert "votes: 5" in new_cluster.summary.text(), "two servers at each site and the share"
 
 
 def test_a_project_is_pinned_in_the_list(page, preferences, tmp_path):

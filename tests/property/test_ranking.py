@@ -124,7 +124,7 @@ def test_the_decision_is_one_sentence_and_what_is_given_up_two_that_admit_any_mi
     assert len(found.price) <= 2
     assert str(found.deciding).startswith("No variant meets") == (not first.meets_targets)
     for case in {check.case for check in first.missed_targets}:
-        of_site, of_component = ("If a site", "If an array"), ("If a comp", "If a node", "If a link")
+        of_site, of_component = ("If a site", "If an array"), ("If a comp", "If a server", "If a link")
         # The headroom has no case, and can be missed after either.
         starts = {FailureCase.SITE: of_site, FailureCase.COMPONENT: of_component, None: of_site + of_component}[case]
         assert any(str(sentence).startswith(starts) for sentence in found.price)

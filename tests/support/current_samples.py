@@ -122,8 +122,8 @@ class _Sample:
             RegisterKind.REQUIREMENT,
             site_loss,
             (
-                "The nodes on either side have the memory for all VMs, and the witness keeps quorum.",
-                "Nody na každé straně mají paměť pro všechny VM a witness udrží quorum.",
+                "The servers on either side have the memory for all VMs, and the witness keeps quorum.",
+                "Servery na každé straně mají paměť pro všechny VM a witness udrží quorum.",
             ),
             priority="must",
             verified_by=tests,
@@ -219,22 +219,22 @@ def three_variants() -> Project:
     made.add(
         _with_named_vms(1, 1).evolve(waivers=(one_node_each,)),
         (
-            "One node at each site. Every node failure moves the VMs to Kolín.",
-            "Jeden nod v každé lokalitě. Každá porucha nodu přesune VM do Kolína.",
+            "One server at each site. Every server failure moves the VMs to Kolín.",
+            "Jeden server v každé lokalitě. Každá porucha serveru přesune VM do Kolína.",
         ),
     )
     made.add(
         _with_named_vms(2, 1).evolve(waivers=(one_standby,)),
         (
-            "Two nodes in Praha stand in for each other, and one in Kolín can run all VMs.",
-            "Dva nody v Praze se navzájem zastoupí a jeden v Kolíně unese všechny VM.",
+            "Two servers in Praha stand in for each other, and one in Kolín can run all VMs.",
+            "Dva servery v Praze se navzájem zastoupí a jeden v Kolíně unese všechny VM.",
         ),
     )
     made.add(
         _with_named_vms(2, 2),
         (
-            "Two nodes at each site. The VMs survive a node failure even after the loss of Praha.",
-            "Dva nody v každé lokalitě. VM přežijí poruchu nodu i po ztrátě Prahy.",
+            "Two servers at each site. The VMs survive a server failure even after the loss of Praha.",
+            "Dva servery v každé lokalitě. VM přežijí poruchu serveru i po ztrátě Prahy.",
         ),
     )
     made.entry(
@@ -244,7 +244,7 @@ def three_variants() -> Project:
             "The VMs of a failed server restart at their own site.",
             "VM porouchaného serveru se restartují ve své lokalitě.",
         ),
-        ("Either node in Praha can run all VMs.", "Každý z nodů v Praze unese všechny VM."),
+        ("Either server in Praha can run all VMs.", "Každý ze serverů v Praze unese všechny VM."),
         priority="must",
     )
     made.entry(
@@ -308,8 +308,8 @@ def three_variants() -> Project:
     project = made.project(
         "two-plus-one",
         (
-            "One node in Praha has no vote.",
-            "Jeden nod v Praze nemá hlas.",
+            "One server in Praha has no vote.",
+            "Jeden server v Praze nemá hlas.",
         ),
         (
             "With three votes, the failover to Kolín would be manual.",
@@ -366,22 +366,22 @@ def active_active() -> Project:
     made.design(
         usual,
         (
-            "Three nodes at each site. Either site runs all VMs and keeps quorum with the witness.",
-            "Tři nody v každé lokalitě. Každá lokalita unese všechny VM a s witness udrží quorum.",
+            "Three servers at each site. Either site runs all VMs and keeps quorum with the witness.",
+            "Tři servery v každé lokalitě. Každá lokalita unese všechny VM a s witness udrží quorum.",
         ),
     )
     made.design(
         replace(usual, primary=4, secondary=2),
         (
-            "Four nodes at the primary site and two at the secondary, which has no majority on its own.",
-            "Čtyři nody v primární lokalitě a dva v sekundární, která sama nemá většinu.",
+            "Four servers at the primary site and two at the secondary, which has no majority on its own.",
+            "Čtyři servery v primární lokalitě a dva v sekundární, která sama nemá většinu.",
         ),
     )
     made.design(
         replace(usual, primary=2, secondary=2),
         (
-            "Two larger nodes at each site. Fewer servers, but a node failure restarts a quarter of the VMs.",
-            "Dva větší nody v každé lokalitě. Méně serverů, ale porucha nodu restartuje čtvrtinu VM.",
+            "Two larger servers at each site. Fewer servers, but a server failure restarts a quarter of the VMs.",
+            "Dva větší servery v každé lokalitě. Méně serverů, ale porucha serveru restartuje čtvrtinu VM.",
         ),
     )
     made.failure("links-cut", _LINKS_CUT, f"link:{REPLICATION}+{_BOTH_ROUTES}")
@@ -500,8 +500,8 @@ def stretch_or_replicate() -> Project:
     made.design(
         replace(usual, secondary=0, witness=WitnessPlace.DISK, storage=StorageChoice(NO_REPLICATION)),
         (
-            "Three nodes and one array. If the site is lost, the VMs must be restored from backup.",
-            "Tři nody a jedno pole. Po ztrátě lokality je nutné obnovit VM ze zálohy.",
+            "Three servers and one array. If the site is lost, the VMs must be restored from backup.",
+            "Tři servery a jedno pole. Po ztrátě lokality je nutné obnovit VM ze zálohy.",
         ),
         targets,
     )
@@ -570,11 +570,11 @@ def storage_replica() -> Project:
     made.design(
         Blueprint(2, 2, WitnessPlace.CLOUD, vms=20, storage=StorageChoice(STORAGE_REPLICA, 2), distance_km=40),
         (
-            "Two nodes and one array at each site. Each site is the source of the CSV that its VMs use.",
-            "Dva nody a jedno pole v každé lokalitě. Každá lokalita je zdrojem CSV, který používají její VM.",
+            "Two servers and one array at each site. Each site is the source of the CSV that its VMs use.",
+            "Dva servery a jedno pole v každé lokalitě. Každá lokalita je zdrojem CSV, který používají její VM.",
         ),
     )
-    made.failure("nodes-loss", ("Both secondary nodes lost", "Ztráta obou sekundárních nodů"), "nodes:site-s")
+    made.failure("nodes-loss", ("Both secondary servers lost", "Ztráta obou sekundárních serverů"), "nodes:site-s")
     made.requirements(_SITE_REQUIREMENT)
     return made.project(
         "two-plus-two",
@@ -650,15 +650,15 @@ def s2d_campus() -> Project:
         (
             1,
             (
-                "One node in each rack, with two copies of the data. While a node is down, one copy is left.",
-                "Jeden nod v každém racku, se dvěma kopiemi dat. Během výpadku nodu zbývá jedna kopie.",
+                "One server in each rack, with two copies of the data. While a server is down, one copy is left.",
+                "Jeden server v každém racku, se dvěma kopiemi dat. Během výpadku serveru zbývá jedna kopie.",
             ),
         ),
         (
             2,
             (
-                "Two nodes in each rack, with four copies. The data stays mirrored after the loss of a rack.",
-                "Dva nody v každém racku, se čtyřmi kopiemi. Data zůstanou zrcadlená i po ztrátě racku.",
+                "Two servers in each rack, with four copies. The data stays mirrored after the loss of a rack.",
+                "Dva servery v každém racku, se čtyřmi kopiemi. Data zůstanou zrcadlená i po ztrátě racku.",
             ),
         ),
     ):
@@ -675,13 +675,13 @@ def s2d_campus() -> Project:
     )
     return made.project(
         "two-plus-two",
-        ("Two nodes in each rack, with four copies.", "Dva nody v každém racku, se čtyřmi kopiemi."),
+        ("Two servers in each rack, with four copies.", "Dva servery v každém racku, se čtyřmi kopiemi."),
         (
             "With the same servers, 1+1 misses the memory headroom target, and patching leaves one copy of the data.",
             "Se stejnými servery 1+1 nesplní cílovou rezervu paměti a při aktualizaci zbývá jediná kopie dat.",
         ),
         (
-            "22 VMs run in two racks on one campus, on the drives of the nodes, and must survive the loss of a rack.",
-            "22 VM běží ve dvou raccích jednoho areálu na discích nodů a musí přežít ztrátu racku.",
+            "22 VMs run in two racks on one campus, on the drives of the servers, and must survive the loss of a rack.",
+            "22 VM běží ve dvou raccích jednoho areálu na discích serverů a musí přežít ztrátu racku.",
         ),
     )

@@ -121,18 +121,18 @@ def article() -> Project:
         designs=(
             _article_design(
                 Blueprint(1, 1, WitnessPlace.PRIMARY),
-                "One node at each site. The fewest servers and licences, but every node failure or restart moves its "
-                "VMs to the other site.",
+                "One server at each site. The fewest servers and licences, but every server failure or restart moves "
+                "its VMs to the other site.",
             ),
             _article_design(
                 Blueprint(2, 2, WitnessPlace.PRIMARY),
-                "Two nodes at each site. The VMs of a failed node restart on the other local node, without a "
+                "Two servers at each site. The VMs of a failed server restart on the other local server, without a "
                 "cross-site failover. This takes a fourth server.",
             ),
             _article_design(
                 Blueprint(2, 1),
-                "Two nodes at the primary site and one at the secondary: the compromise that was chosen. Dynamic "
-                "Memory lets the single node run all VMs temporarily, each with less memory.",
+                "Two servers at the primary site and one at the secondary: the compromise that was chosen. Dynamic "
+                "Memory lets the single server run all VMs temporarily, each with less memory.",
             ),
         ),
         recommended="two-plus-one",
@@ -272,7 +272,7 @@ def _article_scenarios() -> tuple[Scenario, ...]:
             name="Live migration inside the primary site",
             design="two-plus-one",
             movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="p2"),
-            note="The VM moves to the other local node. It stays on its array, so there is no R1/R2 swap.",
+            note="The VM moves to the other local server. It stays on its array, so there is no R1/R2 swap.",
         ),
         _failure(
             "rolling-disaster",
@@ -314,7 +314,7 @@ def _article_registers() -> tuple[RegisterEntry, ...]:
             "req-01",
             RegisterKind.REQUIREMENT,
             "Virtual machines stay available when one server fails.",
-            reason="They restart automatically on the other node at the primary site.",
+            reason="They restart automatically on the other server at the primary site.",
             verified_by="T-02",
             owner="IT operations",
             priority="must",
@@ -323,7 +323,7 @@ def _article_registers() -> tuple[RegisterEntry, ...]:
             "req-02",
             RegisterKind.REQUIREMENT,
             "Virtual machines can be run at the secondary site when the primary site is lost.",
-            reason="The single node there runs all of them once an administrator has forced quorum.",
+            reason="The single server there runs all of them once an administrator has forced quorum.",
             verified_by="T-11",
             owner="IT operations",
             priority="must",
@@ -384,7 +384,7 @@ def _article_registers() -> tuple[RegisterEntry, ...]:
             "dec-02",
             RegisterKind.DECISION,
             "Dynamic Memory on all virtual machines.",
-            reason="The single node of the secondary site runs all of them temporarily, each with less memory.",
+            reason="The single server of the secondary site runs all of them temporarily, each with less memory.",
             status="accepted",
         ),
     )
@@ -476,7 +476,7 @@ def small_survivor() -> Project:
         scenarios=(
             _failure(
                 "nodes-loss",
-                "Both primary nodes lost",
+                "Both primary servers lost",
                 None,
                 (("nodes:site-p", 0),),
                 "Without a witness an administrator forces quorum on S1; its memory then decides which VMs start.",

@@ -27,41 +27,41 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ),
         (
             (
-                "One node at each site. The fewest servers and licences, but every node failure or restart moves its "
-                "VMs to the other site."
+                "One server at each site. The fewest servers and licences, but every server failure or restart moves "
+                "its VMs to the other site."
             ),
             (
-                "Jeden nod v každé lokalitě. Nejméně serverů a licencí, ale každá porucha nebo restart serveru "
+                "Jeden server v každé lokalitě. Nejméně serverů a licencí, ale každá porucha nebo restart serveru "
                 "přesune jeho VM do druhé lokality."
             ),
         ),
         (
             (
-                "Two nodes at each site. The VMs of a failed node restart on the other local node, without a "
+                "Two servers at each site. The VMs of a failed server restart on the other local server, without a "
                 "cross-site failover. This takes a fourth server."
             ),
             (
-                "Dva nody v každé lokalitě. Za porouchaný server zaskočí jeho soused bez failoveru clusteru do druhé "
-                "lokality; cenou je čtvrtý server."
+                "Dva servery v každé lokalitě. Za porouchaný server zaskočí jeho soused bez failoveru clusteru do "
+                "druhé lokality; cenou je čtvrtý server."
             ),
         ),
         (
             (
-                "Two nodes at the primary site and one at the secondary: the compromise that was chosen. Dynamic "
-                "Memory lets the single node run all VMs temporarily, each with less memory."
+                "Two servers at the primary site and one at the secondary: the compromise that was chosen. Dynamic "
+                "Memory lets the single server run all VMs temporarily, each with less memory."
             ),
             (
-                "Dva nody v primární lokalitě a jeden v sekundární: zvolený kompromis. S Dynamic Memory unese jediný "
-                "nod po nějakou dobu všechny VM, každý s menší pamětí."
+                "Dva servery v primární lokalitě a jeden v sekundární: zvolený kompromis. S Dynamic Memory unese "
+                "jediný server po nějakou dobu všechny VM, každý s menší pamětí."
             ),
         ),
         (
-            "They restart automatically on the other node at the primary site.",
-            "Automaticky se restartují na druhém nodu primární lokality.",
+            "They restart automatically on the other server at the primary site.",
+            "Automaticky se restartují na druhém serveru primární lokality.",
         ),
         (
-            "The single node there runs all of them once an administrator has forced quorum.",
-            "Jediný tamní nod je unese všechny, jakmile správce vynutí quorum.",
+            "The single server there runs all of them once an administrator has forced quorum.",
+            "Jediný tamní server je unese všechny, jakmile správce vynutí quorum.",
         ),
         (
             "Live Migration interrupts a VM for seconds; to be measured in the acceptance test.",
@@ -131,8 +131,8 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ("accepted", "přijato"),
         ("Dynamic Memory on all virtual machines.", "Dynamic Memory na všech virtuálních počítačích."),
         (
-            "The single node of the secondary site runs all of them temporarily, each with less memory.",
-            "Jediný nod sekundární lokality je po nějakou dobu unese všechny, každý s menší pamětí.",
+            "The single server of the secondary site runs all of them temporarily, each with less memory.",
+            "Jediný server sekundární lokality je po nějakou dobu unese všechny, každý s menší pamětí.",
         ),
         ("Loss of the primary site, recovery and failback", "Ztráta primární lokality, obnova a failback"),
         (
@@ -164,14 +164,14 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
     "lan-cut": (
         ("A LAN failure and the race for the witness", "Výpadek LAN a souboj o witness"),
         ("1+1 with share", "1+1 s witness"),
-        ("2+1, node majority", "2+1, většina nodů"),
+        ("2+1, node majority", "2+1, většina serverů"),
         (
             "Only 1+1 fails over automatically when a site is lost; the race is the price of that.",
             "Jen 1+1 provede po ztrátě lokality failover automaticky; cenou je souboj o witness.",
         ),
     ),
     "small-survivor": (
-        ("A small surviving node", "Malý zbylý nod"),
+        ("A small surviving server", "Malý zbylý server"),
         ("2+1, static memory", "2+1, statická paměť"),
         ("2+1, Dynamic Memory", "2+1, Dynamic Memory"),
     ),

@@ -62,7 +62,7 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
         made.append(Approximation("many-failures", text, remark, minutes.unlisted))
     elif study.lived.blocks or study.lived.fewest_ignored is not None:
         text = msg(
-            "States with very many failed nodes are simplified; together they last less than {bound} a year.",
+            "States with very many failed servers are simplified; together they last less than {bound} a year.",
             bound=bound_text(_LEAST_BOUND_MINUTES),
         )
         made.append(Approximation("many-failures", text, None, _LEAST_BOUND_MINUTES))

@@ -69,8 +69,8 @@ PARTS: dict[PartKind, Message] = {
 ASSUMED: dict[AssumptionKind, Message] = {
     AssumptionKind.COVERAGE: msg("failover success rate"),
     AssumptionKind.PATCHING: msg("patching hours per month"),
-    AssumptionKind.COMMON_ADAPTER: msg("common cause: network adapters of a node"),
-    AssumptionKind.COMMON_HOST_BUS_ADAPTER: msg("common cause: host bus adapters of a node"),
+    AssumptionKind.COMMON_ADAPTER: msg("common cause: network adapters of a server"),
+    AssumptionKind.COMMON_HOST_BUS_ADAPTER: msg("common cause: host bus adapters of a server"),
     AssumptionKind.COMMON_SWITCH: msg("common cause: Ethernet or fabric switches of a site"),
     AssumptionKind.COMMON_CABLE: msg("common cause: cables of a link"),
 }
@@ -239,7 +239,7 @@ def patching_warning(minutes: Minutes) -> Message | None:
     if minutes.planned <= minutes.total / 2 or minutes.planned < 1.0:
         return None
     return msg(
-        "Patching causes more downtime than all failures combined: there is little or no redundancy while a node is "
+        "Patching causes more downtime than all failures combined: there is little or no redundancy while a server is "
         "offline."
     )
 
@@ -260,8 +260,8 @@ def assumption_texts(availability: Availability) -> tuple[Message, ...]:
     causes = {kind: share for kind, share in assumptions.common_causes.items() if share > 0.0}
     independent = msg("Components fail independently; no common cause is assumed beyond sites and shared cable routes.")
     patching = msg(
-        "Every node is drained and patched {times} times a year for {hours}\u00a0h; the administrator "
-        "immediately restarts any VM that this stops.",
+        "Every server is drained and patched {times} times a year for {hours}\u00a0h; the administrator immediately "
+        "restarts any VM that this stops.",
         times=Decimal(assumptions.windows_per_year, 0),
         hours=Decimal(assumptions.window_h, 2, keep_zeros=False),
     )
@@ -289,8 +289,8 @@ def _votes_text(availability: Availability) -> Message:
         if is_configured
         else msg(
             "Votes are counted as this Windows version assigns them in a healthy cluster. Where the cluster picks the "
-            "node that loses its vote in a tie-break, it is assumed to be outside the preferred site, or else outside "
-            "the site of the core group."
+            "server that loses its vote in a tie-break, it is assumed to be outside the preferred site, or else "
+            "outside the site of the core group."
         )
     )
     design = availability.study.judge.design

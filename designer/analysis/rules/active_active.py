@@ -165,7 +165,7 @@ def unsupported_host_paths(design: Design) -> Iterator[Observation]:
                 product=product.opening_name,
                 nodes=named(design, ids(lacking)),
             )
-            yield Observation(ids(lacking), text, msg("Connect every node to both arrays."), limit=unverified)
+            yield Observation(ids(lacking), text, msg("Connect every server to both arrays."), limit=unverified)
         if remote and HostPaths.UNIFORM not in arbitration.host_paths:
             text = msg(
                 "{product} supports host paths to the local array only. There are paths to both on {nodes}.",

@@ -65,14 +65,14 @@ def single_switch_or_card(design: Design) -> Iterator[Observation]:
                 nodes=named(design, nodes),
                 switch=design.name_of(switch),
             )
-        yield Observation((*nodes, switch), text, msg("Cable each node to two switches."))
+        yield Observation((*nodes, switch), text, msg("Cable each server to two switches."))
     if on_one_card:
         yield Observation(
             tuple(on_one_card),
             msg("{host} is unreachable if one network card fails.", host=named(design, on_one_card))
             if is_host
             else msg(
-                "One network card carries all cluster networks of {nodes}. Its failure cuts the node off from the "
+                "One network card carries all cluster networks of {nodes}. Its failure cuts the server off from the "
                 "cluster.",
                 nodes=named(design, on_one_card),
             ),
@@ -184,11 +184,11 @@ def cabling_differs(design: Design) -> Iterator[Observation]:
             yield Observation(
                 odd,
                 msg(
-                    "The ports of {nodes} go to other switches than those of the other nodes at {site}.",
+                    "The ports of {nodes} go to other switches than those of the other servers at {site}.",
                     nodes=named(design, odd),
                     site=site.name,
                 ),
-                msg("Cable the same port of every node to the same switch."),
+                msg("Cable the same port of every server to the same switch."),
             )
 
 
@@ -302,7 +302,7 @@ RULES: tuple[Rule, ...] = (
     Rule("NE08", _W, msg("Port without a cable"), port_without_cable, (), _ASSUMED),
     Rule("NE09", _E, msg("Switch with too few ports"), too_few_switch_ports, (), _ASSUMED),
     Rule("NE10", _W, msg("Routes end on one switch"), routes_on_one_switch, ("S143",)),
-    Rule("NE11", _W, msg("Nodes are cabled differently"), cabling_differs, (), _ASSUMED),
+    Rule("NE11", _W, msg("Servers are cabled differently"), cabling_differs, (), _ASSUMED),
     Rule("NE19", _W, msg("Network on no link between the sites"), network_on_no_route, (), _ASSUMED),
     Rule("NE20", _I, msg("Links between the racks are oversubscribed"), oversubscribed_racks, ("S88",)),
 )

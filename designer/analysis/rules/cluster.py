@@ -57,7 +57,7 @@ def edition_that_does_not_exist(design: Design) -> Iterator[Observation]:
                 os=facts(nodes[0].os).label,
                 nodes=named(design, ids(nodes)),
             ),
-            msg("Choose Datacenter, or Standard if each node runs only a few VMs."),
+            msg("Choose Datacenter, or Standard if each server runs only a few VMs."),
         )
 
 
@@ -66,7 +66,7 @@ def too_many_nodes(design: Design) -> Iterator[Observation]:
     oldest = oldest_era(design)
     if oldest is not None and len(design.nodes) > facts(oldest).max_nodes:
         count, most = len(design.nodes), facts(oldest)
-        text = msg("The cluster has {n} nodes; {os} allows {most}.", n=count, os=most.label, most=most.max_nodes)
+        text = msg("The cluster has {n} servers; {os} allows {most}.", n=count, os=most.label, most=most.max_nodes)
         remedy = msg("Split the design into several clusters, or use a newer Windows version.")
         yield Observation(ids(design.nodes), text, remedy)
 
@@ -81,13 +81,13 @@ def mixed_versions(design: Design) -> Iterator[Observation]:
     if len(versions) <= 1:
         return
     labels = tuple(facts(version).label for version in versions)
-    remedy = msg("Install the same version on all nodes.")
+    remedy = msg("Install the same version on all servers.")
     if len(rolling_upgrades(versions[0], versions[-1])) == 1:
-        text = msg("The nodes run {versions}. That is meant only for the time of a rolling upgrade.", versions=labels)
+        text = msg("The servers run {versions}. That is meant only for the time of a rolling upgrade.", versions=labels)
         yield Observation(ids(design.nodes), text, remedy, Severity.WARNING)
     else:
         text = msg(
-            "The nodes run different Windows versions: {versions}. They cannot form one cluster.", versions=labels
+            "The servers run different Windows versions: {versions}. They cannot form one cluster.", versions=labels
         )
         yield Observation(ids(design.nodes), text, remedy)
 
@@ -110,15 +110,15 @@ def too_many_vms(design: Design) -> Iterator[Observation]:
     fewest, lost, count = _fullest_survivors(design)
     if fewest and -(-count // fewest) > most.max_vms_per_host:
         text = msg_n(
-            "After {lost} fails, {n} node hosts {vms} VMs; {os} allows {most} per node.",
-            "After {lost} fails, {n} nodes host {vms} VMs; {os} allows {most} per node.",
+            "After {lost} fails, {n} server hosts {vms} VMs; {os} allows {most} per server.",
+            "After {lost} fails, {n} servers host {vms} VMs; {os} allows {most} per server.",
             fewest,
             lost=design.name_of(lost),
             vms=count,
             os=most.label,
             most=most.max_vms_per_host,
         )
-        yield Observation((lost,), text, msg("Add nodes to the surviving site, or run fewer VMs."))
+        yield Observation((lost,), text, msg("Add servers to the surviving site, or run fewer VMs."))
 
 
 def single_node_site(design: Design) -> Iterator[Observation]:
@@ -133,12 +133,12 @@ def single_node_site(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (node.id, site.id),
                 msg(
-                    "{node} is the only node at {site}. If it fails, its VMs must fail over to another site; during "
+                    "{node} is the only server at {site}. If it fails, its VMs must fail over to another site; during "
                     "its maintenance, the site provides no protection.",
                     node=node.name,
                     site=site.name,
                 ),
-                msg("Add a second node at {site}, or accept the risk.", site=site.name),
+                msg("Add a second server at {site}, or accept the risk.", site=site.name),
             )
 
 
@@ -149,19 +149,19 @@ def one_node_each(design: Design) -> Iterator[Observation]:
         nodes = named(design, ids(design.nodes))
         if swaps_roles(design):
             text = msg(
-                "Each site has one node ({nodes}). Every node failure or restart moves its VMs to the other site and "
-                "fails over the storage.",
+                "Each site has one server ({nodes}). Every server failure or restart moves its VMs to the other site "
+                "and fails over the storage.",
                 nodes=nodes,
             )
             remedy = msg(
-                "Add a second node at the primary site, so that VMs can fail over locally without an R1/R2 swap."
+                "Add a second server at the primary site, so that VMs can fail over locally without an R1/R2 swap."
             )
         else:
             text = msg(
-                "Each site has one node ({nodes}). Every node failure or restart moves its VMs to the other site.",
+                "Each site has one server ({nodes}). Every server failure or restart moves its VMs to the other site.",
                 nodes=nodes,
             )
-            remedy = msg("Add a second node at the primary site, so that VMs can fail over within the site.")
+            remedy = msg("Add a second server at the primary site, so that VMs can fail over within the site.")
         yield Observation(ids(design.nodes), text, remedy)
 
 
@@ -176,7 +176,7 @@ def enabler_missing(design: Design) -> Iterator[Observation]:
                 "or fail over there automatically.",
                 nodes=named(design, ids(bare)),
             ),
-            msg("Install it on all nodes with the Configure Cluster Enabler wizard, or with geocluster configure."),
+            msg("Install it on all servers with the Configure Cluster Enabler wizard, or with geocluster configure."),
         )
 
 
@@ -223,7 +223,7 @@ def validation_not_passed(design: Design) -> Iterator[Observation]:
             msg("The cluster validation failed. The cluster is not supported until it passes.")
             if state is Validation.FAILED
             else msg("Cluster validation was skipped. The cluster is not supported without it."),
-            msg("Run validation on all nodes; a two-site cluster may skip the storage tests."),
+            msg("Run validation on all servers; a two-site cluster may skip the storage tests."),
         )
 
 
@@ -268,7 +268,7 @@ def _start_without(design: Design, dependent: set[WitnessKind]) -> Message:
     if witness is not None and witness.kind in dependent and witness_vote_configured(design):
         return msg(
             "After a full power failure, {witness} may be unreachable until they run, so the cluster starts only if "
-            "enough nodes return to have quorum without the witness.",
+            "enough servers return to have quorum without the witness.",
             witness=witness.name,
         )
     return msg(
@@ -350,12 +350,12 @@ RULES: tuple[Rule, ...] = (
         ("S12",),
         eras=eras_before(Era.W2012),
     ),
-    Rule("CL02", _E, msg("Too many nodes"), too_many_nodes, ("S55",)),
+    Rule("CL02", _E, msg("Too many servers"), too_many_nodes, ("S55",)),
     Rule("CL03", _E, msg("Different Windows versions"), mixed_versions, (), _ASSUMED),
     Rule("CL04", _E, msg("Too many VMs"), too_many_vms, ("S55",)),
-    Rule("CL05", _W, msg("Site with a single node"), single_node_site, ("S1",)),
-    Rule("CL06", _W, msg("One node per site"), one_node_each, ("S1",)),
-    Rule("CL07", _E, msg("Cluster Enabler not on all nodes"), enabler_missing, ("S1",)),
+    Rule("CL05", _W, msg("Site with a single server"), single_node_site, ("S1",)),
+    Rule("CL06", _W, msg("One server per site"), one_node_each, ("S1",)),
+    Rule("CL07", _E, msg("Cluster Enabler not on all servers"), enabler_missing, ("S1",)),
     Rule("CL16", _W, msg("Cluster validation not passed"), validation_not_passed, ("S49",)),
     Rule(
         "CL17",

@@ -75,7 +75,7 @@ def no_peer_owner(design: Design) -> Iterator[Observation]:
             ),
             msg("Use automatic values for the variant: it was sized when these VMs relied on backup.")
             if all(design.vm(group.vm).kept_local for group in held)
-            else msg("Add nodes of the other site to the possible owners."),
+            else msg("Add servers of the other site to the possible owners."),
         )
 
 
@@ -94,11 +94,11 @@ def remote_before_local(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(wrong),
             msg(
-                "In {groups}, a remote node is tried before a local one. VMs would fail over to the other site even "
-                "though a local node is available.",
+                "In {groups}, a remote server is tried before a local one. VMs would fail over to the other site even "
+                "though a local server is available.",
                 groups=named(design, ids(wrong)),
             ),
-            msg("List the local nodes first in the preferred owners."),
+            msg("List the local servers first in the preferred owners."),
         )
 
 
@@ -109,7 +109,7 @@ def failback_on(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(wrong),
             msg(
-                "Automatic failback is on for {groups}. When a node returns, its VMs are interrupted a second time, "
+                "Automatic failback is on for {groups}. When a server returns, its VMs are interrupted a second time, "
                 "perhaps before the storage is synchronized.",
                 groups=named(design, ids(wrong)),
             ),
@@ -130,7 +130,7 @@ def failover_threshold_out_of_place(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(wrong),
             msg(
-                "The failover threshold of {groups} is {allowed} in {hours}\u00a0h, with {nodes} nodes to try. A "
+                "The failover threshold of {groups} is {allowed} in {hours}\u00a0h, with {nodes} servers to try. A "
                 "group can give up before it reaches the other site.",
                 groups=named(design, ids(wrong)),
                 allowed=min(thresholds),
@@ -139,14 +139,14 @@ def failover_threshold_out_of_place(design: Design) -> Iterator[Observation]:
             )
             if is_low
             else msg(
-                "The failover threshold of {groups} is {allowed} in {hours}\u00a0h, with {nodes} nodes to try. A "
-                "group that cannot start on any node cycles through them repeatedly.",
+                "The failover threshold of {groups} is {allowed} in {hours}\u00a0h, with {nodes} servers to try. A "
+                "group that cannot start on any server cycles through them repeatedly.",
                 groups=named(design, ids(wrong)),
                 allowed=max(thresholds),
                 hours=min(group.failover_period_h for group in wrong),
                 nodes=min(len(owners(design, group)) for group in wrong),
             ),
-            msg("Leave the failover threshold at its default, number of nodes − 1."),
+            msg("Leave the failover threshold at its default, number of servers − 1."),
         )
 
 
@@ -236,7 +236,7 @@ def missing_anti_affinity(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (*concerned, *dict.fromkeys(group.id for pair in together for group, _ in pair)),
                 msg(
-                    "{vms} provide the service {service} and have no anti-affinity. They can run on the same node, "
+                    "{vms} provide the service {service} and have no anti-affinity. They can run on the same server, "
                     "whose failure would stop the whole service.",
                     vms=named(design, concerned),
                     service=service,
@@ -265,9 +265,9 @@ def partners_on_one_node(design: Design) -> Iterator[Observation]:
             node=node.name,
         )
         if any(_can_run_apart(design, vm, loads) for vm in together):
-            yield Observation(ids(together), text, msg("Place them on different nodes."))
+            yield Observation(ids(together), text, msg("Place them on different servers."))
         else:
-            remedy = msg("No other node of the site can keep them apart. Add one, or accept the risk.")
+            remedy = msg("No other server of the site can keep them apart. Add one, or accept the risk.")
             yield Observation(ids(together), text, remedy, Severity.INFO)
 
 
@@ -311,5 +311,5 @@ RULES: tuple[Rule, ...] = (
     Rule("CL14", _W, msg("Resource timeouts"), unsuitable_timeouts, ("S5",), Standing.JUDGEMENT),
     Rule("CL15", _I, msg("Unnecessary storage restarts"), useless_restarts, ("S5",)),
     Rule("CL18", _I, msg("Service without anti-affinity"), missing_anti_affinity, ("S6",)),
-    Rule("CL25", _W, msg("Anti-affinity partners on one node"), partners_on_one_node, ("S6",)),
+    Rule("CL25", _W, msg("Anti-affinity partners on one server"), partners_on_one_node, ("S6",)),
 )

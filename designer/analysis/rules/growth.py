@@ -29,7 +29,7 @@ def too_few_cores(design: Design) -> Iterator[Observation]:
         yield Observation(
             load.grown.nodes,
             sentences(text, not_counted_text(design, load.lost)),
-            msg("Use automatic values for the cores, add a node, or allow more vCPUs per core."),
+            msg("Use automatic values for the cores, add a server, or allow more vCPUs per core."),
         )
 
 
@@ -40,7 +40,7 @@ def cores_below_use(design: Design) -> Iterator[Observation]:
         yield Observation(
             use.grown.nodes,
             sentences(cpu_use_reason(design, use), not_counted_text(design, use.lost)),
-            msg("Use automatic values for the cores, give the nodes more, or add a node."),
+            msg("Use automatic values for the cores, give the servers more, or add a server."),
         )
 
 

@@ -139,13 +139,13 @@ def several_gateways(design: Design) -> Iterator[Observation]:
     remedy = msg("Keep the gateway of the management network, and use static routes on the others.")
     if design.switches and len(routed) > 1:
         text = msg(
-            "The nodes have a default gateway on each of {networks}. Traffic can leave by the wrong adapter.",
+            "The servers have a default gateway on each of {networks}. Traffic can leave by the wrong adapter.",
             networks=named(design, routed),
         )
         yield Observation(routed, text, remedy)
     elif design.switches and routed and (management := management_network(design)) and routed != (management.id,):
         text = msg(
-            "The default gateway of the nodes is on {network}, not on {management}.",
+            "The default gateway of the servers is on {network}, not on {management}.",
             network=design.name_of(routed[0]),
             management=management.name,
         )

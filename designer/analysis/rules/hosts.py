@@ -60,14 +60,14 @@ def lowered_configuration_version(design: Design) -> Iterator[Observation]:
     by_version = multimap((version, vm.id) for vm in design.vms if (version := lowered_version(design, vm)))
     for version, vm_ids in by_version.items():
         text = msg(
-            "The older nodes accept {vms} only up to configuration version {version}, which is below the default "
+            "The older servers accept {vms} only up to configuration version {version}, which is below the default "
             "for a new VM. The results assume that version.",
             vms=named(design, vm_ids),
             version=version,
         )
         remedy = msg(
-            "Upgrade the older nodes, or create the VMs with New-VM -Version {version}, as the runbook does, and "
-            "do not run Update-VMVersion. An existing VM cannot be downgraded.",
+            "Upgrade the older servers, or create the VMs with New-VM -Version {version}, as the runbook does, and do "
+            "not run Update-VMVersion. An existing VM cannot be downgraded.",
             version=version,
         )
         yield Observation(tuple(vm_ids), text, remedy)

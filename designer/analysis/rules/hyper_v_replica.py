@@ -65,10 +65,10 @@ def no_path(design: Design, clusters: Clusters) -> Iterator[Observation]:
         yield Observation(
             sites,
             msg(
-                "{product} needs a node at the primary site and one at the standby site.",
+                "{product} needs a server at the primary site and one at the standby site.",
                 product=clusters.settings.title,
             ),
-            msg("Add the missing node, or choose a design without replication."),
+            msg("Add the missing server, or choose a design without replication."),
         )
     elif not clusters.has_path:
         yield Observation(
@@ -135,7 +135,7 @@ def standby_lacks_memory(design: Design, clusters: Clusters) -> Iterator[Observa
         yield Observation(
             (*ids(nodes), *ids(off)),
             sentences(text, not_counted_text(design, site.id)),
-            msg("Add memory or a node at the standby site, or replicate fewer VMs."),
+            msg("Add memory or a server at the standby site, or replicate fewer VMs."),
         )
 
 
@@ -153,7 +153,7 @@ def standby_lacks_storage(design: Design, clusters: Clusters) -> Iterator[Observ
         yield Observation(
             bare,
             msg("There is no shared storage for the replicas on {nodes}.", nodes=named(design, bare)),
-            msg("Connect every standby node to the same array at its site."),
+            msg("Connect every standby server to the same array at its site."),
         )
     for array in standby.arrays:
         if array.usable_gib is not None and (needed := needed_gib(design, array)) > array.usable_gib:

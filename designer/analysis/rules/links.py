@@ -217,8 +217,8 @@ def insufficient_bandwidth(design: Design) -> Iterator[Observation]:
     for load in (*link_loads(design), *rack_loads(design)):
         if not load.is_short:
             if load.far and load.far.is_short:
-                usual = msg("Add bandwidth between the sites, or let each node use only the array at its site.")
-                otherwise = msg("Let each node use only the array at its site.")
+                usual = msg("Add bandwidth between the sites, or let each server use only the array at its site.")
+                otherwise = msg("Let each server use only the array at its site.")
                 remedy = bandwidth_remedy(design, load.links, usual, otherwise, needed_mbit=load.far.required_mbit)
                 yield Observation(load.links, sentences(load.far.reason, load.assumption), remedy)
             continue
@@ -323,10 +323,10 @@ def single_host_path(design: Design) -> Iterator[Observation]:
                 if design.uses_iscsi
                 else msg("Give {node} two HBAs on two fabrics, with a path through each.", node=node.name),
                 cause=SharedCause(
-                    msg("Nodes have {short} each. A single failure disconnects all disks of a node.", short=short),
-                    msg("Give each node an adapter on each of two iSCSI networks, with a path through each.")
+                    msg("Servers have {short} each. A single failure disconnects all disks of a server.", short=short),
+                    msg("Give each server an adapter on each of two iSCSI networks, with a path through each.")
                     if design.uses_iscsi
-                    else msg("Give each node two HBAs on two fabrics, with a path through each."),
+                    else msg("Give each server two HBAs on two fabrics, with a path through each."),
                 ),
             )
         else:
@@ -457,7 +457,7 @@ RULES: tuple[Rule, ...] = (
         (),
         _ASSUMED,
     ),
-    Rule("ST24", _W, msg("Single path from a node to storage"), single_host_path, (), _ASSUMED),
+    Rule("ST24", _W, msg("Single path from a server to storage"), single_host_path, (), _ASSUMED),
     Rule("ST25", _W, msg("Replication over the host fabric"), replication_over_host_fabric, (), _ASSUMED),
     Rule("ST27", _W, msg("Slow resync"), slow_resync, (), _ASSUMED),
     Rule("ST51", _W, msg("Latency too low for the distance"), latency_below_distance, ("S57",)),

@@ -21,10 +21,10 @@ def unreachable_witness(design: Design) -> Iterator[Observation]:
         yield Observation(
             (witness.id, *ids(cluster_sites(design))),
             msg(
-                "No node has a path to {witness}, so its vote is never available and it cannot break a tie.",
+                "No server has a path to {witness}, so its vote is never available and it cannot break a tie.",
                 witness=witness.name,
             ),
-            msg("Put the witness disk on an array that the nodes have paths to.")
+            msg("Put the witness disk on an array that the servers have paths to.")
             if witness.kind is WitnessKind.DISK and design.arrays
             else analysis_of(design).disk_witness_remedy
             if witness.kind is WitnessKind.DISK
@@ -39,7 +39,7 @@ def cluster_cannot_form(design: Design) -> Iterator[Observation]:
     """
     if not design.nodes:
         if design.arrays or design.witness is not None or len(design.sites) > 1:
-            yield Observation((), msg("The cluster has no nodes."), msg("Add at least one node to a site."))
+            yield Observation((), msg("The cluster has no servers."), msg("Add at least one server to a site."))
         return
     quorum = initial_quorum(design)
     if not quorum.total or len(quorum.active_members) == len(design.nodes):

@@ -88,9 +88,9 @@ def _shortage_text(design: Design, placement: Placement, off: tuple[VirtualMachi
             **parts,
         )
     elif all(misfit(design, node, vm) is Misfit.MEMORY for vm in off for node in placement.survivors):
-        text = msg("{event} {nodes} cannot start {vms}: no single node has enough memory.", **parts)
+        text = msg("{event} {nodes} cannot start {vms}: no single server has enough memory.", **parts)
     else:
-        text = msg("{event} {nodes} cannot start {vms}: the free memory is not on a node that may run it.", **parts)
+        text = msg("{event} {nodes} cannot start {vms}: the free memory is not on a server that may run it.", **parts)
     if displaced := [vm.id for vm in off if vm.id in placement.displaced]:
         saved = msg("The cluster saves {vms} to make room for VMs of higher priority.", vms=named(design, displaced))
         return sentences(text, saved)
@@ -273,7 +273,7 @@ def larger_than_numa_node(design: Design) -> Iterator[Observation]:
     yield Observation(
         tuple(vm_ids),
         sentences(too_small, slower, None if spans_now else msg("That happens only after a move or a failover.")),
-        msg("Give the VMs less memory, or use nodes with more memory per CPU."),
+        msg("Give the VMs less memory, or use servers with more memory per CPU."),
     )
 
 
@@ -311,8 +311,8 @@ def too_little_headroom(design: Design) -> Iterator[Observation]:
             room.pool.nodes,
             verdict_text(design, room),
             msg(
-                "Add memory to {nodes}, add a node, or change the headroom target. Its default is an assumption, not "
-                "a vendor's requirement.",
+                "Add memory to {nodes}, add a server, or change the headroom target. Its default is an assumption, "
+                "not a vendor's requirement.",
                 nodes=named(design, room.pool.nodes),
             ),
         )
@@ -384,7 +384,7 @@ RULES: tuple[Rule, ...] = (
     Rule("ME01", _E, msg("VMs that do not start after a failure"), does_not_start, ("S51", "S52")),
     Rule("ME02", _W, msg("Memory pressure"), under_pressure, ("S10", "S51"), _ASSUMED),
     Rule("ME03", _I, msg("Maximum memory overcommitted"), maximum_out_of_reach, ("S51", "S52")),
-    Rule("ME04", _W, msg("Static memory on a smaller surviving node"), static_on_a_small_survivor, ("S51",)),
+    Rule("ME04", _W, msg("Static memory on a smaller surviving server"), static_on_a_small_survivor, ("S51",)),
     Rule(
         "ME05",
         _E,

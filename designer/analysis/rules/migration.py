@@ -47,11 +47,11 @@ def different_cpu_vendors(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(design.nodes),
             msg(
-                "The nodes have CPUs from different vendors: {vendors}. Live migration between them is not possible; "
-                "failover with a restart still works.",
+                "The servers have CPUs from different vendors: {vendors}. Live migration between them is not "
+                "possible; failover with a restart still works.",
                 vendors=tuple(name_of_choice(vendor) for vendor in vendors),
             ),
-            msg("Use CPUs from the same vendor in all nodes."),
+            msg("Use CPUs from the same vendor in all servers."),
         )
 
 
@@ -65,7 +65,7 @@ def different_cpu_families(design: Design) -> Iterator[Observation]:
         if not (orders and strict):
             continue
         mixed = msg(
-            "The nodes have different CPUs ({families}), and VMs on {nodes} do not run in compatibility mode. A VM "
+            "The servers have different CPUs ({families}), and VMs on {nodes} do not run in compatibility mode. A VM "
             "started on a newer CPU cannot move to an older one without a restart; this includes failback after a "
             "failover.",
             families=tuple(dict.fromkeys(node.cpu_family or msg("model not known") for node in nodes)),
@@ -108,7 +108,7 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
             needed_mbit=limits.MIGRATION_MBIT.value,
         )
         no_network = SharedCause(
-            msg("Nodes have no common live migration network. Running VMs cannot be migrated."), remedy
+            msg("Servers have no common live migration network. Running VMs cannot be migrated."), remedy
         )
         yield Observation(
             (*concerned, *(link.id for link in links)),
@@ -250,11 +250,11 @@ def different_switches(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(_switch_outliers(design.nodes)),
             msg(
-                "The virtual switches have different names: {names}. A VM that moves between these nodes loses its "
+                "The virtual switches have different names: {names}. A VM that moves between these servers loses its "
                 "network connection.",
                 names=tuple(name or "–" for name in names),
             ),
-            msg("Use the same virtual switch name on all nodes."),
+            msg("Use the same virtual switch name on all servers."),
         )
 
 
@@ -270,7 +270,7 @@ def unavailable_transport(design: Design) -> Iterator[Observation]:
                 version=version.label,
                 transport=name_of_choice(chosen),
             ),
-            msg("Choose TCP/IP, or use Windows Server 2012 R2 or later on all nodes."),
+            msg("Choose TCP/IP, or use Windows Server 2012 R2 or later on all servers."),
         )
 
 

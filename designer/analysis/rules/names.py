@@ -22,11 +22,11 @@ def duplicate_node_names(design: Design) -> Iterator[Observation]:
             msg("{nodes} have the same computer name in Windows.", nodes=named(design, ids(alike)))
             if has_only_single_hosts(design)
             else msg(
-                "These nodes have the same computer name: {nodes}. Windows ignores case and uses the first 15 "
+                "These servers have the same computer name: {nodes}. Windows ignores case and uses the first 15 "
                 "characters. Only one of them can join the domain and the cluster.",
                 nodes=named(design, ids(alike)),
             ),
-            msg("Give each node a name that is unique in its first 15 characters."),
+            msg("Give each server a name that is unique in its first 15 characters."),
         )
 
 
@@ -55,6 +55,6 @@ def _duplicates(keyed: Iterable[tuple[str, _Named]]) -> Iterator[list[_Named]]:
 
 
 RULES: tuple[Rule, ...] = (
-    Rule("CL21", Severity.ERROR, msg("Duplicate node name"), duplicate_node_names, ("S63",), judges_names=True),
+    Rule("CL21", Severity.ERROR, msg("Duplicate server name"), duplicate_node_names, ("S63",), judges_names=True),
     Rule("CL22", Severity.WARNING, msg("Duplicate VM name"), duplicate_vm_names, ("S64",), judges_names=True),
 )

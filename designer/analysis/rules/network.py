@@ -125,8 +125,8 @@ def ports_closed(design: Design) -> Iterator[Observation]:
             closed = [use for use in needed_ports(design, link) if use not in link.open_ports]
             if link.firewalled and closed:
                 text = msg(
-                    "The firewall on {line} blocks {ports}. Nodes at {first} and {second} need these ports to "
-                    "form, validate and run the cluster.",
+                    "The firewall on {line} blocks {ports}. Servers at {first} and {second} need these ports to form, "
+                    "validate and run the cluster.",
                     line=link.name,
                     ports=tuple(_port_text(use) for use in closed),
                     first=first.name,
@@ -165,7 +165,7 @@ def heartbeat_settings(design: Design) -> Iterator[Observation]:
             if link.rtt_us > delay_ms * US_PER_MS // 2:
                 text = msg(
                     "The latency (RTT) of {line} is {rtt}, more than half the heartbeat delay of {delay}. Healthy "
-                    "nodes may be declared down.",
+                    "servers may be declared down.",
                     line=link.name,
                     rtt=milliseconds_text(link.rtt_us),
                     delay=milliseconds_text(delay_ms * US_PER_MS),
@@ -180,8 +180,8 @@ def heartbeat_below_default(design: Design) -> Iterator[Observation]:
         return
     for name, default in lowered_thresholds(design).items():
         figures = msg(
-            "Heartbeat: {what} is {value}, below the default of {default} for {os}. The cluster "
-            "would remove an unresponsive node after {time} instead of {usual}.",
+            "Heartbeat: {what} is {value}, below the default of {default} for {os}. The cluster would remove an "
+            "unresponsive server after {time} instead of {usual}.",
             what=_HEARTBEAT_SETTINGS[name],
             value=getattr(heartbeat, name),
             default=default.value,
@@ -265,12 +265,12 @@ def detection_time(design: Design) -> Iterator[Observation]:
     yield Observation(
         (),
         msg(
-            "A node failure is detected after {same} within its site and after {away} from the other site.",
+            "A server failure is detected after {same} within its site and after {away} from the other site.",
             same=exact_duration_text(same_ms * US_PER_MS),
             away=exact_duration_text(away_ms * US_PER_MS),
         )
         if len(sites) > 1 and away_ms != same_ms
-        else msg("A node failure is detected after {same}.", same=exact_duration_text(same_ms * US_PER_MS)),
+        else msg("A server failure is detected after {same}.", same=exact_duration_text(same_ms * US_PER_MS)),
         remedy,
     )
 

@@ -62,13 +62,13 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
     bare_vms = tuple(vm for group, vm in groups_with_vm(design) if not vm.luns and len(owners(design, group)) > 1)
     if bare_vms and design.pools:
         text = msg(
-            "No volume holds the data of {roles}, so no other node can take over.", roles=named(design, ids(bare_vms))
+            "No volume holds the data of {roles}, so no other server can take over.", roles=named(design, ids(bare_vms))
         )
         yield Observation(ids(bare_vms), text, msg("Assign a volume of the pool to each."))
     elif bare_vms:
         text = msg_n(
-            "{vms} has no LUN. Its data is available only on its own node, so it cannot start after a failover.",
-            "{vms} have no LUN. Their data is available only on their own nodes, so they cannot start after a "
+            "{vms} has no LUN. Its data is available only on its own server, so it cannot start after a failover.",
+            "{vms} have no LUN. Their data is available only on their own servers, so they cannot start after a "
             "failover.",
             len(bare_vms),
             vms=named(design, ids(bare_vms)),
@@ -117,7 +117,7 @@ def shared_luns(design: Design) -> Iterator[Observation]:
             remedy = msg("Give each VM its own LUN.")
         else:
             text = msg(
-                "{lun} is used by {n} groups: {vms}. Only a Cluster Shared Volume can serve several nodes at once.",
+                "{lun} is used by {n} groups: {vms}. Only a Cluster Shared Volume can serve several servers at once.",
                 **usage,
             )
             remedy = msg("Make it a Cluster Shared Volume, or give each VM its own LUN.")
@@ -288,10 +288,12 @@ def both_copies_visible(design: Design) -> Iterator[Observation]:
                 "Mask the secondary images from {node}, or have the Cluster Enabler manage them.", node=node.name
             )
             shared_text = msg(
-                "Nodes can access both copies of their LUNs, and nothing keeps the secondary write-disabled. "
+                "Servers can access both copies of their LUNs, and nothing keeps the secondary write-disabled. "
                 "Windows would see two disks with the same signature and could write to either."
             )
-            shared_remedy = msg("Mask the secondary images from these nodes, or have the Cluster Enabler manage them.")
+            shared_remedy = msg(
+                "Mask the secondary images from these servers, or have the Cluster Enabler manage them."
+            )
             yield Observation((node.id, *ids(seen)), text, remedy, cause=SharedCause(shared_text, shared_remedy))
 
 
@@ -344,11 +346,11 @@ def vms_away_from_storage(design: Design) -> Iterator[Observation]:
             "Make the copy that {node} can access writable, or start the VMs at the other site.", node=node.name
         )
         shared_text = msg(
-            "VMs are placed on nodes that have no access to their writable storage on {arrays}. They cannot "
-            "run in this variant.",
+            "VMs are placed on servers that have no access to their writable storage on {arrays}. They cannot run in "
+            "this variant.",
             arrays=named(design, arrays),
         )
-        shared_remedy = msg("Make the copy that these nodes can access writable, or start the VMs at the other site.")
+        shared_remedy = msg("Make the copy that these servers can access writable, or start the VMs at the other site.")
         yield Observation(ids(vms), text, remedy, cause=SharedCause(shared_text, shared_remedy))
 
 

@@ -156,7 +156,7 @@ def _move_the_witness(design: Design, site_id: str) -> Message:
     if design.witness is not None and mirror_on(design, design.witness.array) is not None:
         return msg("Mirror the witness disk like the other volumes, or use a file share or cloud witness.")
     if design.site(site_id).role is SiteRole.THIRD:
-        return msg("Move the witness to a site without cluster nodes.")
+        return msg("Move the witness to a site without cluster servers.")
     return msg("Move the witness to a third site.")
 
 
@@ -378,8 +378,8 @@ def even_votes(design: Design) -> Iterator[Observation]:
     if design.nodes and not votes.total:
         yield Observation(
             ids(design.nodes),
-            msg("No node or witness has a vote. The cluster cannot achieve quorum and never starts."),
-            msg("Assign votes to the nodes so that the total, including the witness, is odd."),
+            msg("No server or witness has a vote. The cluster cannot achieve quorum and never starts."),
+            msg("Assign votes to the servers so that the total, including the witness, is odd."),
             severity=Severity.ERROR,
         )
     if votes.total and votes.total % 2 == 0:
@@ -401,7 +401,7 @@ def even_votes(design: Design) -> Iterator[Observation]:
 def _remedy_of_even_votes(design: Design, votes: Votes) -> Message:
     """Suggest a voting witness if there is none; if there is one, it is what makes the total even."""
     if votes.witness:
-        return msg("Remove one node's vote or the witness, so that the number of votes is odd.")
+        return msg("Remove one server's vote or the witness, so that the number of votes is odd.")
     if design.witness is not None:
         return msg(
             "Give {witness} a vote, or remove one vote, so that the number of votes is odd.",

@@ -27,7 +27,7 @@ def long_resiliency_period(design: Design) -> Iterator[Observation]:
     if period_s <= advised_s or len({node.site for node in design.nodes}) < 2:
         return
     waits = msg(
-        "After a node or site failure, the cluster waits {period}\u00a0s (ResiliencyDefaultPeriod) before it "
+        "After a server or site failure, the cluster waits {period}\u00a0s (ResiliencyDefaultPeriod) before it "
         "restarts the VMs. This wait is part of the RTO.",
         period=period_s,
     )

@@ -27,7 +27,7 @@ def missing_network_name(design: Design) -> Iterator[Observation]:
         yield Observation(
             lacking,
             msg(
-                "No network name is set for {roles}. Clients need a name that follows the role from node to node.",
+                "No network name is set for {roles}. Clients need a name that follows the role from server to server.",
                 roles=named(design, lacking),
             ),
             msg("Enter a network name for each of these roles."),

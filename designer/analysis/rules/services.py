@@ -41,7 +41,7 @@ def members_together(design: Design) -> Iterator[Observation]:
             if has_two_sites:
                 yield Observation(ids(members), text, _RUN_AT_OTHER_SITE)
             else:
-                yield Observation(ids(members), text, msg("Place them on different nodes."))
+                yield Observation(ids(members), text, msg("Place them on different servers."))
         elif has_two_sites and is_marked_or_placed and not spans_sites(design, members):
             text = msg(
                 "{service}: {vms} run only at {site}. A failure of that site stops the whole service.",

@@ -261,7 +261,7 @@ def _explanation(design: Design, cause: Cause, failure: SingleFailure, vms: tupl
     if cause is Cause.NOT_CLUSTERED:
         return msg("The cluster restarts only VMs that are clustered roles.")
     if cause is Cause.NO_NODE:
-        return msg("No node is left.")
+        return msg("No server is left.")
     votes = failure.verdict.quorum if cause in {Cause.QUORUM, Cause.SPLIT_BRAIN} else None
     return sentences(
         msg("The sites race for the witness, and this is the worse ending.") if failure.is_race else None,
@@ -273,7 +273,7 @@ def _explanation(design: Design, cause: Cause, failure: SingleFailure, vms: tupl
 RULES: tuple[Rule, ...] = tuple(
     Rule(rule_id, severity, title, check, standing=Standing.JUDGEMENT)
     for rule_id, severity, title, check in (
-        ("SF01", Severity.ERROR, msg("Outage after one node failure"), outage_after_node_failure),
+        ("SF01", Severity.ERROR, msg("Outage after one server failure"), outage_after_node_failure),
         ("SF02", Severity.WARNING, msg("Outage after a single failure"), outage_after_other_failure),
         ("SF03", Severity.WARNING, msg("Data loss after a single failure"), writes_lost_after_failure),
     )

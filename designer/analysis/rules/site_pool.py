@@ -29,13 +29,13 @@ def unsupported_cluster(design: Design, pool: StoragePool) -> Iterator[Observati
     nodes = pool_nodes(design, pool)
     if nodes and len(nodes) not in POOL_NODES:
         text = msg_n(
-            "{pool} has {n} node, but needs 2 to {most}.",
-            "{pool} has {n} nodes, but needs 2 to {most}.",
+            "{pool} has {n} server, but needs 2 to {most}.",
+            "{pool} has {n} servers, but needs 2 to {most}.",
             len(nodes),
             pool=pool.name,
             most=POOL_NODES[-1],
         )
-        yield Observation((pool.id,), text, msg("Change the number of nodes, or choose other storage."))
+        yield Observation((pool.id,), text, msg("Change the number of servers, or choose other storage."))
     if old := ids(node for node in nodes if node.os in eras_before(Era.W2016)):
         text = msg("The Windows version on {nodes} has no Storage Spaces Direct.", nodes=named(design, old))
         yield Observation((*old, pool.id), text, msg("Use Windows Server 2016 or later."))
@@ -48,11 +48,11 @@ def no_witness(design: Design, pool: StoragePool) -> Iterator[Observation]:
         return
     count, remedy = len(pool_nodes(design, pool)), msg("Use a cloud witness, or a file share outside the cluster.")
     if count == 2:
-        yield Observation((pool.id,), msg("The two nodes of {pool} require a witness.", pool=pool.name), remedy)
+        yield Observation((pool.id,), msg("The two servers of {pool} require a witness.", pool=pool.name), remedy)
     elif count in {3, 4}:
         text = msg(
-            "Microsoft strongly recommends a witness for three or four nodes. Without one, it rates {pool} for one "
-            "node failure only.",
+            "Microsoft strongly recommends a witness for three or four servers. Without one, it rates {pool} for one "
+            "server failure only.",
             pool=pool.name,
         )
         yield Observation((pool.id,), text, remedy, Severity.WARNING)
@@ -75,7 +75,7 @@ def slow_adapters(design: Design, pool: StoragePool) -> Iterator[Observation]:
         yield Observation(slow, text, msg("Use at least {rate} for storage traffic.", rate=rate_text(least)))
     elif len(nodes) >= 4 and (slow := tuple(key for key, rate in rates.items() if rate < advised)):
         text = msg(
-            "For four or more nodes, Microsoft advises faster adapters than those of {nodes}.",
+            "For four or more servers, Microsoft advises faster adapters than those of {nodes}.",
             nodes=named(design, slow),
         )
         remedy = msg("Use at least {rate} for storage traffic.", rate=rate_text(advised))
@@ -88,7 +88,9 @@ def two_way_mirror(design: Design, pool: StoragePool) -> Iterator[Observation]:
     if pool.copies == 2 <= (count := len(pool_nodes(design, pool))):
         yield Observation(
             (pool.id,),
-            msg("{pool} keeps two copies, so a drive failure while a node is down stops its volumes.", pool=pool.name),
+            msg(
+                "{pool} keeps two copies, so a drive failure while a server is down stops its volumes.", pool=pool.name
+            ),
             msg("Use three copies.")
             if count > 2
             else msg("For production, use four copies (nested resiliency), on Windows Server 2019 or later."),

@@ -33,9 +33,9 @@ def storage_on_one_switch(design: Design) -> Iterator[Observation]:
             switch = only_switch(_ports_on(node, networks))
             if switch is not None and only_switch(cluster_ports(design, node)) is None:
                 by_switch[switch].append(node.id)
-        remedy = msg("Cable each node to two switches.")
+        remedy = msg("Cable each server to two switches.")
         on_one_switch = msg(
-            "All ports that a node has for {networks} end on one switch. Its failure stops that traffic.",
+            "All ports that a server has for {networks} end on one switch. Its failure stops that traffic.",
             networks=named(design, networks),
         )
         for switch, nodes in by_switch.items():

@@ -116,7 +116,7 @@ def not_datacenter(design: Design, pool: StoragePool) -> Iterator[Observation]:
                 "Storage Spaces Direct requires the Datacenter edition, which is not installed on {nodes}.",
                 nodes=named(design, ids(lesser)),
             ),
-            msg("Use the Datacenter edition on all nodes."),
+            msg("Use the Datacenter edition on all servers."),
         )
 
 
@@ -127,12 +127,12 @@ def unsupported_racks(design: Design, pool: StoragePool) -> Iterator[Observation
         yield Observation(
             (pool.id,),
             msg(
-                "The nodes are arranged as {sizes}. {platform} supports two equal racks, from 1+1 to {most}+{most}.",
+                "The servers are arranged as {sizes}. {platform} supports two equal racks, from 1+1 to {most}+{most}.",
                 sizes="+".join(map(str, sizes)),
                 platform=platform.label,
                 most=platform.most_nodes,
             ),
-            msg("Put the same number of nodes, at most {most}, into each of two racks.", most=platform.most_nodes),
+            msg("Put the same number of servers, at most {most}, into each of two racks.", most=platform.most_nodes),
         )
 
 
@@ -183,7 +183,7 @@ def too_few_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
         yield Observation(
             (*ids(short), pool.id),
             msg(
-                "{platform} requires at least {least} drives in each node; there are fewer in {nodes}.",
+                "{platform} requires at least {least} drives in each server; there are fewer in {nodes}.",
                 platform=platform.label,
                 least=platform.least_drives,
                 nodes=named(design, ids(short)),
@@ -195,14 +195,14 @@ def too_few_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
 def unequal_drives(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD06: the number must be the same; a different size only strands capacity."""
     nodes = [node for node in pool_nodes(design, pool) if node.drives]
-    remedy = msg("Give every node the same number of drives of the same size.")
+    remedy = msg("Give every server the same number of drives of the same size.")
     if len({node.drives for node in nodes}) > 1:
-        text = msg("The nodes have different numbers of drives, so a rack may not have pool quorum on its own.")
+        text = msg("The servers have different numbers of drives, so a rack may not have pool quorum on its own.")
         if pool.site is not None:
-            text = msg("The nodes of {pool} have different numbers of drives.", pool=pool.name)
+            text = msg("The servers of {pool} have different numbers of drives.", pool=pool.name)
         yield Observation((pool.id, *ids(nodes)), text, remedy)
     elif len({node.drive_gib for node in nodes}) > 1:
-        text = msg("The nodes have drives of different sizes, so some capacity may be unusable.")
+        text = msg("The servers have drives of different sizes, so some capacity may be unusable.")
         yield Observation((pool.id, *ids(nodes)), text, remedy, Severity.WARNING)
 
 
@@ -217,7 +217,7 @@ def unsupported_copies(design: Design, pool: StoragePool) -> Iterator[Observatio
         return
     if smallest == 1:
         yield Observation(
-            (pool.id,), msg("On 1+1, Azure Local keeps two copies."), msg("Use two copies, or add nodes.")
+            (pool.id,), msg("On 1+1, Azure Local keeps two copies."), msg("Use two copies, or add servers.")
         )
     else:
         yield Observation((pool.id,), msg("From 2+2 on, Azure Local keeps four copies."), msg("Use four copies."))
@@ -269,7 +269,7 @@ def low_bandwidth(design: Design, pool: StoragePool) -> Iterator[Observation]:
     rate = sum(link.rate_mbit for link in links)
     if links and rate < needed:
         text = msg(
-            "The racks are connected with {rate}, but their nodes' storage traffic needs at least {needed}.",
+            "The racks are connected with {rate}, but their servers' storage traffic needs at least {needed}.",
             rate=rate_text(rate),
             needed=rate_text(needed),
         )
@@ -284,7 +284,7 @@ def two_copies(design: Design, pool: StoragePool) -> Iterator[Observation]:
         yield Observation(
             (pool.id,),
             msg("Microsoft's pages disagree on whether two copies survive the loss of a rack; it is assumed."),
-            msg("Test the loss of a rack before production, or use four copies on at least 2+2 nodes."),
+            msg("Test the loss of a rack before production, or use four copies on at least 2+2 servers."),
         )
 
 
@@ -325,31 +325,31 @@ def unsupported_sites(design: Design) -> Iterator[Observation]:
         yield Observation(
             subjects,
             msg(
-                "The nodes are arranged as {sizes}. A pool at each site requires two equal sites, from {least}+{least} "
-                "to {most}+{most}.",
+                "The servers are arranged as {sizes}. A pool at each site requires two equal sites, from "
+                "{least}+{least} to {most}+{most}.",
                 sizes="+".join(map(str, sizes)),
                 least=least,
                 most=most,
             ),
-            msg("Put the same number of nodes, {least} to {most}, at each of two sites.", least=least, most=most),
+            msg("Put the same number of servers, {least} to {most}, at each of two sites.", least=least, most=most),
         )
     elif len(set(drives)) > 1:
         text = msg("The sites have {drives} drives, but must have the same number.", drives="+".join(map(str, drives)))
-        yield Observation(subjects, text, msg("Give every node the same number of drives of the same size."))
+        yield Observation(subjects, text, msg("Give every server the same number of drives of the same size."))
 
 
 def unsuitable_mirror(design: Design) -> Iterator[Observation]:
     """SD14: a three-way mirror keeps each copy on another node of its site; a nested one needs two nodes and 2019."""
     for site, pool in _site_pools(design).items():
         if pool.copies == 3 > len(design.nodes_in(site)):
-            text = msg("{pool} keeps three copies, which requires three nodes at its site.", pool=pool.name)
-            yield Observation((pool.id,), text, msg("Use two copies, or add nodes."))
+            text = msg("{pool} keeps three copies, which requires three servers at its site.", pool=pool.name)
+            yield Observation((pool.id,), text, msg("Use two copies, or add servers."))
         elif pool.copies == 4 and (len(design.nodes_in(site)) != 2 or oldest_era(design) in eras_before(Era.W2019)):
             text = msg(
-                "{pool} keeps four copies, which requires exactly two nodes with Windows Server 2019 or later.",
+                "{pool} keeps four copies, which requires exactly two servers with Windows Server 2019 or later.",
                 pool=pool.name,
             )
-            yield Observation((pool.id,), text, msg("Use two copies on two nodes, and three on more."))
+            yield Observation((pool.id,), text, msg("Use two copies on two servers, and three on more."))
 
 
 def disk_witness(design: Design) -> Iterator[Observation]:
@@ -366,15 +366,15 @@ def too_much_capacity(design: Design, pool: StoragePool) -> Iterator[Observation
     if era is not None and exceeds_raw_limits(sizes_tb, era):
         node_tb, pool_tb = raw_limits_tb(era)
         text = msg(
-            "{pool} has {raw}\u00a0TB of drives, with up to {largest}\u00a0TB in a node. This Windows version supports "
-            "{pool_limit}\u00a0TB in a pool and {node_limit}\u00a0TB in a node.",
+            "{pool} has {raw}\u00a0TB of drives, with up to {largest}\u00a0TB in a server. This Windows version "
+            "supports {pool_limit}\u00a0TB in a pool and {node_limit}\u00a0TB in a server.",
             pool=pool.name,
             raw=ceil(sum(sizes_tb)),
             largest=ceil(max(sizes_tb)),
             pool_limit=pool_tb,
             node_limit=node_tb,
         )
-        yield Observation((pool.id,), text, msg("Use fewer or smaller drives in each node."))
+        yield Observation((pool.id,), text, msg("Use fewer or smaller drives in each server."))
 
 
 def large_volumes(design: Design, pool: StoragePool) -> Iterator[Observation]:
@@ -388,7 +388,7 @@ def large_volumes(design: Design, pool: StoragePool) -> Iterator[Observation]:
             volumes=named(design, ids(large)),
             size=max(lun.r1.size_gib for lun in large),
         )
-        remedy = msg("Spread the VMs' disks over more volumes, as many as the pool has nodes or a multiple of that.")
+        remedy = msg("Spread the VMs' disks over more volumes, as many as the pool has servers or a multiple of that.")
         yield Observation((*ids(large), pool.id), text, remedy)
 
 
@@ -412,8 +412,8 @@ RULES: tuple[Rule, ...] = (
     Rule("SD02", _ERROR, msg("Storage Spaces Direct without Datacenter"), for_each_pool(not_datacenter), ("S103",)),
     Rule("SD03", _ERROR, msg("Unsupported rack sizes"), _for_campus(unsupported_racks), _CAMPUS),
     Rule("SD04", _ERROR, msg("Latency between the racks too high"), _for_campus(high_latency), _CAMPUS),
-    Rule("SD05", _ERROR, msg("Too few drives in a node"), for_each_pool(too_few_drives), ("S102",)),
-    Rule("SD06", _ERROR, msg("Nodes with different drives"), for_each_pool(unequal_drives), ("S102",)),
+    Rule("SD05", _ERROR, msg("Too few drives in a server"), for_each_pool(too_few_drives), ("S102",)),
+    Rule("SD06", _ERROR, msg("Servers with different drives"), for_each_pool(unequal_drives), ("S102",)),
     Rule("SD07", _ERROR, msg("Unsupported number of copies"), _for_campus(unsupported_copies), ("S88",)),
     Rule("SD08", _ERROR, msg("No suitable witness for the pool"), _for_campus(unsuitable_witness), ("S87", "S101")),
     Rule("SD09", _ERROR, msg("Volumes exceed the pool's capacity"), for_each_pool(volumes_exceed_capacity), ("S100",)),
@@ -427,8 +427,8 @@ RULES: tuple[Rule, ...] = (
     ),
     Rule("SD11", Severity.INFO, msg("Two copies and the loss of a rack"), _for_campus(two_copies), _CAMPUS),
     Rule("SD12", _ERROR, msg("Windows version without a pool at each site"), stretch_on_old_windows, ("S87", "S202")),
-    Rule("SD13", _ERROR, msg("Unsupported node or drive counts"), unsupported_sites, ("S200",)),
-    Rule("SD14", _ERROR, msg("Mirror does not suit the nodes"), unsuitable_mirror, ("S100", "S110")),
+    Rule("SD13", _ERROR, msg("Unsupported server or drive counts"), unsupported_sites, ("S200",)),
+    Rule("SD14", _ERROR, msg("Mirror does not suit the servers"), unsuitable_mirror, ("S100", "S110")),
     Rule("SD15", _ERROR, msg("Disk witness with a pool"), disk_witness, ("S87", "S101")),
     Rule("SD20", _ERROR, msg("Raw capacity above the limit"), for_each_pool(too_much_capacity), ("S102",)),
     Rule("SD22", Severity.WARNING, msg("Volume larger than advised"), for_each_pool(large_volumes), ("S100",)),

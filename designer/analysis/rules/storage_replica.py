@@ -32,7 +32,7 @@ def windows_without_replica(design: Design) -> Iterator[Observation]:
                 nodes=named(design, ids(old)),
                 system=facts(old[0].os).label,
             ),
-            msg("Use Windows Server 2016 or later on all nodes, or use array-based replication."),
+            msg("Use Windows Server 2016 or later on all servers, or use array-based replication."),
         )
     lesser = [node for node in design.nodes if node not in old and node.edition is not Edition.DATACENTER]
     able = all(node.edition is Edition.STANDARD and node.os is not Era.W2016 for node in lesser)
@@ -47,7 +47,7 @@ def windows_without_replica(design: Design) -> Iterator[Observation]:
                 nodes=named(design, ids(lesser)),
                 luns=named(design, ids(luns)),
             ),
-            msg("Use the Datacenter edition on all nodes."),
+            msg("Use the Datacenter edition on all servers."),
         )
 
 
@@ -83,8 +83,8 @@ def replica_not_over_smb(design: Design) -> Iterator[Observation]:
         if links and all(link.protocol not in PLAIN_IP_PROTOCOLS for link in links):
             protocols = dict.fromkeys(link.protocol for link in links)
             text = msg(
-                "Storage Replica cannot use {links} ({protocols}): it replicates from node to node over SMB, on an "
-                "IP network.",
+                "Storage Replica cannot use {links} ({protocols}): it replicates from server to server over SMB, on "
+                "an IP network.",
                 links=tuple(link.name for link in links),
                 protocols=tuple(map(name_of_choice, protocols)),
             )
@@ -107,7 +107,7 @@ def both_sites_storage_visible(design: Design) -> Iterator[Observation]:
             tuple(link.id for link in remote),
             msg(
                 "Host paths lead from {nodes} to the other site's storage. With Storage Replica, each site's storage "
-                "may be visible only to the nodes of that site.",
+                "may be visible only to the servers of that site.",
                 nodes=named(design, dict.fromkeys(link.node for link in remote)),
             ),
             msg("Remove the host paths to the other site's array."),

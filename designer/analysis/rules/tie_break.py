@@ -66,18 +66,18 @@ def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
         return
     has_witness = bool(initial_votes(design).witness)
     remedy = SiteText(
-        msg("Set a preferred site that has voting nodes."),
+        msg("Set a preferred site that has voting servers."),
         msg("A preferred site cannot tell racks apart. Keep a witness available, and monitor it."),
     )
     yield Observation(
         even,
         msg(
-            "No preferred site breaks a tie. If the witness fails, the cluster removes the vote of a random node, and "
-            "chance decides which site can keep quorum alone."
+            "No preferred site breaks a tie. If the witness fails, the cluster removes the vote of a random server, "
+            "and chance decides which site can keep quorum alone."
         )
         if has_witness
         else msg(
-            "No witness votes and no preferred site breaks a tie. The cluster removes the vote of a random node, so "
+            "No witness votes and no preferred site breaks a tie. The cluster removes the vote of a random server, so "
             "chance decides which site can keep quorum alone."
         ),
         worded_for(remedy, design),
@@ -99,7 +99,7 @@ def preference_through_lower_priority(design: Design) -> Iterator[Observation]:
             site=design.name_of(site),
             node=design.name_of(node),
         ),
-        msg("Set the property as the runbook shows, and again whenever that node is replaced."),
+        msg("Set the property as the runbook shows, and again whenever that server is replaced."),
     )
 
 

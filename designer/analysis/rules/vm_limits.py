@@ -100,7 +100,7 @@ def virtual_tpm(design: Design) -> Iterator[Observation]:
     message = msg("The guest OS of {vms} needs a virtual TPM.", vms=named(design, vms))
     if has_virtual_tpm(design):
         remedy = msg(
-            "The runbook adds it. Copy the hosts' guardian certificates to every node at every site; without them, "
+            "The runbook adds it. Copy the hosts' guardian certificates to every server at every site; without them, "
             "these VMs cannot migrate or fail over."
         )
         yield Observation(vms, message, remedy)
@@ -215,7 +215,7 @@ def _hidden_instructions(design: Design, vms: list[VirtualMachine]) -> Iterator[
                 "Processor compatibility mode hides POPCNT and SSE4.2, which the guest OS of {vms} needs to boot.",
                 vms=named(design, affected),
             ),
-            msg("Turn the mode off for these VMs, or use a cluster with Windows Server 2025 on every node."),
+            msg("Turn the mode off for these VMs, or use a cluster with Windows Server 2025 on every server."),
         )
 
 

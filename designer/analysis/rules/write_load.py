@@ -39,15 +39,15 @@ def link_beyond_ports(design: Design) -> Iterator[Observation]:
         names: dict[str, Param] = {"links": named(design, links), "ports": rate_text(ports)}
         if needed > ports:
             text = msg(
-                "The writes need {rate} on {links}, but the ports of all nodes at one site carry only {ports}.",
+                "The writes need {rate} on {links}, but the ports of all servers at one site carry only {ports}.",
                 rate=estimated_rate_text(needed),
                 **names,
             )
-            remedy = msg("Check the write rates. If they are right, give the nodes more or faster ports.")
+            remedy = msg("Check the write rates. If they are right, give the servers more or faster ports.")
             yield Observation(links, text, remedy)
         elif provided > ports:
             text = msg(
-                "The bandwidth of {links} is {rate}, but the ports of all nodes at one site carry only {ports}.",
+                "The bandwidth of {links} is {rate}, but the ports of all servers at one site carry only {ports}.",
                 rate=rate_text(provided),
                 **names,
             )

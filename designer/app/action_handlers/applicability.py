@@ -50,7 +50,7 @@ def refusals(
 
 def _of_project(project: Project) -> _Refusals:
     if not any(design.nodes for design in project.designs):
-        yield "file.update", msg("Add a node first.")
+        yield "file.update", msg("Add a server first.")
 
 
 def _of_sites(project: Project, design: Design) -> _Refusals:
@@ -71,14 +71,14 @@ def _of_design(design: Design) -> _Refusals:
         drawn = "file.export_picture edit.copy_picture edit.select_all arrange.auto arrange.lock_all"
         yield f"{drawn} tool.link", msg("The diagram is empty.")
     if not design.nodes:
-        yield "variant.era insert.switch", msg("Add a node first.")
+        yield "variant.era insert.switch", msg("Add a server first.")
     if not design.vms:
         yield "variant.set_values variant.release_values", _NO_VMS
         yield "insert.backup", msg("Add or import VMs first. The backup is sized for them.")
     primary, secondary = map(design.site_with_role, (SiteRole.PRIMARY, SiteRole.SECONDARY))
     if primary is None and secondary is None:
         hosted = "insert.vm insert.file_server insert.sql_server insert.generic_service insert.lun"
-        yield hosted, msg("Add a node first.")
+        yield hosted, msg("Add a server first.")
     if (reason := why_unsuitable(design)) is not None:
         yield "variant.enabler", reason
 

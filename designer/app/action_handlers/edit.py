@@ -115,9 +115,9 @@ class EditHandlers(QObject):
                     self._notify_vms_cut(len(along))
 
     def _notify_vms_cut(self, count: int) -> None:
-        message = msg_n("{n} VM was cut with its node.", "{n} VMs were cut with their nodes.", count)
+        message = msg_n("{n} VM was cut with its server.", "{n} VMs were cut with their servers.", count)
         self._controller.confirm_edit(
-            Notice(message, hint=msg("Deleting a node instead moves its VMs to the other nodes."))
+            Notice(message, hint=msg("Deleting a server instead moves its VMs to the other servers."))
         )
 
     def edit_dependencies(self) -> None:
@@ -172,7 +172,7 @@ class EditHandlers(QObject):
         if len(cells) < 2 and max((len(row) for row in cells), default=0) < 2:
             return False
         names = {
-            Rows.NODES: msg("Add as nodes"),
+            Rows.NODES: msg("Add as servers"),
             Rows.VMS: msg("Add as VMs"),
             Rows.LUNS: msg("Add as LUN pairs"),
         }
@@ -212,7 +212,7 @@ class EditHandlers(QObject):
         elif any(port.name == self._port for port in node.ports):
             self._controller.run(RemovePort(design.id, node.id, self._port))
         else:
-            self._controller.notify(Notice(msg("To delete the node, first click its name.")))
+            self._controller.notify(Notice(msg("To delete the server, first click its name.")))
 
     def rename(self) -> None:
         """Start in-place renaming on the canvas."""

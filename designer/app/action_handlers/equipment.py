@@ -64,7 +64,7 @@ class EquipmentHandlers(WindowPart):
 
     def _set_layout(self, design: Design, layout: NetworkLayout) -> None:
         if self._canvas.commit(SetNetworkLayout(design.id, layout)):
-            self._show_switches(msg("The nodes are now cabled to switches."))
+            self._show_switches(msg("The servers are now cabled to switches."))
 
     def _show_switches(self, message: Message) -> None:
         """Announce new switches. The overview draws none, so the network view is opened, and the notice says so."""

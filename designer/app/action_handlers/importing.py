@@ -60,7 +60,7 @@ class ImportHandlers(WindowPart):
         except OSError as error:
             self._controller.notify(notice_of(ProjectUnwritable(*why_unwritable(error, place.name))))
             return
-        message = msg("The script was saved as {file}. Run it on a cluster node.", file=place.name)
+        message = msg("The script was saved as {file}. Run it on a cluster server.", file=place.name)
         self._controller.notify(Notice(message, NoticeSeverity.DONE, msg("Then import the file that it writes.")))
 
     def open_dropped(self, paths: list[str]) -> None:

@@ -19,7 +19,7 @@ from designer.model.design import Design
 
 _RAIL = {
     "site": msg("Site"),
-    "node": msg("Node"),
+    "node": msg("Server"),
     "vm": msg("VM"),
     "array": msg("Array"),
     "witness": msg("Witness"),
@@ -33,7 +33,7 @@ _RAIL = {
     "box": msg("Box"),
     "note": msg("Note"),
 }
-_PRESETS = {ElementKind.NODE: msg("Node presets"), ElementKind.ARRAY: msg("Array presets")}
+_PRESETS = {ElementKind.NODE: msg("Server presets"), ElementKind.ARRAY: msg("Array presets")}
 _BUTTON, _ICON = QSize(63, 54), QSize(18, 18)
 _MARGIN = 2
 _LOWEST_NAMED = 38

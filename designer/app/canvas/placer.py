@@ -363,7 +363,7 @@ PLACEABLES: tuple[Placeable, ...] = (
     Placeable(
         "third-site", msg("Third site"), "building-community", ElementKind.SITE, "insert.third_site", SiteRole.THIRD
     ),
-    Placeable("node", msg("Node"), "server", ElementKind.NODE, "insert.node"),
+    Placeable("node", msg("Server"), "server", ElementKind.NODE, "insert.node"),
     Placeable("vm", msg("Virtual machine"), "box", ElementKind.VM, "insert.vm"),
     _role(WorkloadKind.FILE_SERVER, msg("File server"), "insert.file_server"),
     _role(WorkloadKind.SQL_SERVER, msg("SQL Server instance"), "insert.sql_server"),

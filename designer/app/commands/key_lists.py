@@ -30,7 +30,7 @@ _CANVAS: tuple[tuple[Message, Message], ...] = (
     (msg("Move the selection by 8, 40 or 1"), msg("Arrows, Shift + arrows, Ctrl + arrows")),
     (msg("Bend the selected link"), msg("Arrows")),
     (msg("Resize the selected site, box or note"), msg("Alt + Shift + arrows")),
-    (msg("Duplicate the selected node or array with its links"), msg("Ctrl + Shift + arrows")),
+    (msg("Duplicate the selected server or array with its links"), msg("Ctrl + Shift + arrows")),
     (msg("Zoom at the pointer"), msg("Ctrl + wheel")),
     (msg("Pan"), msg("Middle button, right button, or Space and drag")),
     (msg("Place the new element"), msg("Click or Enter")),

@@ -138,7 +138,7 @@ class NewClusterDialog(PreviewDialog):
         policies = ((policy.value, name_of_choice(policy)) for policy in FailoverPolicy)
         self.policy = form.choice(msg("Failover between sites"), policies)
         self.unconfigured = form.flag(msg("Configure the Cluster Enabler later"))
-        self.node_size = form.choice(msg("Node size"))
+        self.node_size = form.choice(msg("Server size"))
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)
         self.mix = form.choice(
@@ -164,7 +164,7 @@ class NewClusterDialog(PreviewDialog):
 
     def _build_overrides(self) -> None:
         memory, links = (Form(self._context, label_width=0, field_width=width) for width in (112, 176))
-        self.node_memory = memory.decimal(msg("Memory per node"), 0, _MAX_GIB, "GiB")
+        self.node_memory = memory.decimal(msg("Memory per server"), 0, _MAX_GIB, "GiB")
         self.node_memory.setSpecialValueText(self._context.text(msg("automatic")))
         self.secondary_memory = memory.decimal(msg("… at the secondary site"), 0, _MAX_GIB, "GiB")
         self.secondary_memory.setSpecialValueText(self._context.text(msg("automatic")))

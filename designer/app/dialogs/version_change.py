@@ -38,7 +38,7 @@ class VersionChangeDialog(Dialog):
         self._design = design
         self.era = VersionBox(context)
         self.era.setFixedWidth(240)
-        name = context.text(msg("If all nodes of {label} ran", label=design.label))
+        name = context.text(msg("If all servers of {label} ran", label=design.label))
         self.era.setAccessibleName(name)
         present = oldest_era(design)
         for era in Era:

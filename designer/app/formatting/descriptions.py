@@ -58,7 +58,7 @@ def count_of(elements: Sequence[Element]) -> Message:
         return msg_n("{n} LUN", "{n} LUNs", n)
     counts: dict[type, Message] = {
         Site: msg_n("{n} site", "{n} sites", n),
-        Node: msg_n("{n} node", "{n} nodes", n),
+        Node: msg_n("{n} server", "{n} servers", n),
         Array: msg_n("{n} array", "{n} arrays", n),
         LunPair: msg_n("{n} LUN pair", "{n} LUN pairs", n),
         ConsistencyGroup: msg_n("{n} consistency group", "{n} consistency groups", n),
@@ -85,7 +85,7 @@ _SITE_KINDS = {
     SiteRole.THIRD: msg_in("kind", "third site"),
 }
 _KINDS: dict[type, Message] = {
-    Node: msg_in("kind", "node"),
+    Node: msg_in("kind", "server"),
     Array: msg_in("kind", "array"),
     LunPair: msg_in("kind", "LUN pair"),
     ConsistencyGroup: msg_in("kind", "consistency group"),

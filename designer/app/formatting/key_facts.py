@@ -85,7 +85,7 @@ def _of_site(design: Design, site: Site) -> _Facts:
     if not nodes and not arrays:
         return ()
     return (
-        msg_n("{n} node", "{n} nodes", len(nodes)),
+        msg_n("{n} server", "{n} servers", len(nodes)),
         *((msg_n("{n} array", "{n} arrays", len(arrays)),) if arrays or not design.pools else ()),
         role_counts(vm for node in nodes for vm in design.vms_on(node.id)),
     )

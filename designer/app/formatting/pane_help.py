@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg
 OF_PANELS: dict[str, Message] = {
     "model": msg(
         "Every element of the variant, including those without a symbol. Enter opens its properties, Insert adds an "
-        "element to it, and dragging moves it to another site or node."
+        "element to it, and dragging moves it to another site or server."
     ),
     "inspector": msg(
         "Findings and properties of the selection, or else an overview. Values accept units, such as 64 GB "
@@ -18,9 +18,9 @@ OF_PANELS: dict[str, Message] = {
         "it, or accept it with a justification that appears in the document."
     ),
     "votes": msg("Quorum votes, and whether the cluster retains quorum after each failure."),
-    "capacity": msg("Memory available to VMs on each node, and its usage before and after a failure."),
+    "capacity": msg("Memory available to VMs on each server, and its usage before and after a failure."),
     "tables": msg(
-        "Nodes, LUNs, networks, adapters and ports as tables. Edit the cells or paste rows from a spreadsheet; each "
+        "Servers, LUNs, networks, adapters and ports as tables. Edit the cells or paste rows from a spreadsheet; each "
         "paste is one undo step."
     ),
 }

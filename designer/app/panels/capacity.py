@@ -43,7 +43,7 @@ class CapacityTable(QWidget):
         self.table = FactTable(context, "capacity", msg_in("section", "Capacity"))
         figures = msg("Installed"), msg("Host reserve"), msg("Available to VMs"), msg("Required by VMs"), msg("VMs")
         self.table.show_headings(
-            msg("Node"), msg("Site"), *figures, msg("After a site failure"), numeric=range(2, _LAST)
+            msg("Server"), msg("Site"), *figures, msg("After a site failure"), numeric=range(2, _LAST)
         )
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.sizes = SizingTable(context)

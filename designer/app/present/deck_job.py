@@ -86,5 +86,5 @@ def nothing_to_present() -> ReportFailed:
     return ReportFailed(
         "slides-empty",
         msg("There is nothing to present yet."),
-        hint=msg("The slides describe the recommended variant, which needs nodes and VMs."),
+        hint=msg("The slides describe the recommended variant, which needs servers and VMs."),
     )

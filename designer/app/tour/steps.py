@@ -28,21 +28,21 @@ class TourStep(Struct, frozen=True):
 STEPS: tuple[TourStep, ...] = (
     TourStep(
         msg("See it in two minutes"),
-        msg("The tour opens a sample. You draw a node, compare three variants, and move a VM between the sites."),
+        msg("The tour opens a sample. You draw a server, compare three variants, and move a VM between the sites."),
         msg("Start"),
         is_done=TourStage.shows_sample,
         help=TourStage.open_sample,
     ),
     TourStep(
         msg("One cluster, three variants"),
-        msg("Each tab is a variant for the same ten VMs. 2+1 has two nodes in Praha and one in Kolín."),
+        msg("Each tab is a variant for the same ten VMs. 2+1 has two servers in Praha and one in Kolín."),
         msg("Next"),
         Mode.DESIGN,
         "variants",
     ),
     TourStep(
-        msg("Draw a node"),
-        msg("Drag Node from the palette into the site Kolín."),
+        msg("Draw a server"),
+        msg("Drag Server from the palette into the site Kolín."),
         msg("Do it for me"),
         Mode.DESIGN,
         "palette:node",
@@ -52,7 +52,7 @@ STEPS: tuple[TourStep, ...] = (
     ),
     TourStep(
         msg("See what a failure does"),
-        msg("The answers on the right follow every edit. Undo the new node with Ctrl+Z, and watch them."),
+        msg("The answers on the right follow every edit. Undo the new server with Ctrl+Z, and watch them."),
         msg("Do it for me"),
         Mode.DESIGN,
         "failureCards",

@@ -78,7 +78,7 @@ def verdict_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         facts.append(msg("recovered after {time}", time=duration_text(outage_us)))
     if verdict.not_started:
         names = tuple(design.name_of(vm_id) for vm_id in verdict.not_started)
-        facts.append(msg("no node can start {vms}", vms=names))
+        facts.append(msg("no server can start {vms}", vms=names))
     for side, branch in verdict.branches:
         winner = msg("if the primary site wins") if side == "primary" else msg("if the secondary site wins")
         facts.append(with_label(winner, impact_of(design, branch).text))

@@ -144,7 +144,7 @@ def _with_more(node: Node, mib: int) -> Node:
 
 def _remedy(today: Design, added_mib: Mapping[str, int]) -> Message:
     if not added_mib:
-        return msg("Add memory to the nodes that take over, or lower the VMs' startup memory.")
+        return msg("Add memory to the servers that take over, or lower the VMs' startup memory.")
     steps = []
     for mib, node_ids in group_by(added_mib, added_mib.__getitem__).items():
         step = msg_n(

@@ -89,7 +89,7 @@ def _print_discovery(console: Console, design: Design, discovery: Discovery) -> 
         if not view.arrays:
             rows.append((node, "–", "0", "0", "0"))
     if rows:
-        console.table((msg("node"), msg("array"), msg("paths"), msg("LUNs"), msg("writable LUNs")), rows)
+        console.table((msg("server"), msg("array"), msg("paths"), msg("LUNs"), msg("writable LUNs")), rows)
         console.line("")
 
 

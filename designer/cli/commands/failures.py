@@ -95,7 +95,7 @@ def _print_matrix(design: Design, rows: tuple[Row, ...], console: Console) -> No
     if not rows:
         console.say(
             msg(
-                "The design {design} does not have nodes at both sites, so there is no failover to evaluate.",
+                "The design {design} does not have servers at both sites, so there is no failover to evaluate.",
                 design=design.label,
             )
         )

@@ -70,7 +70,7 @@ def add_selection_options(options: Options) -> None:
 def add_target_options(options: Options) -> None:
     usual = Target()
     add_selection_options(options)
-    nodes = msg("size a variant with new nodes for each P+S instead of taking the hosts; auto proposes the cheapest")
+    nodes = msg("size a variant with new servers for each P+S instead of taking the hosts; auto proposes the cheapest")
     options.option("--nodes", metavar="P+S[,P+S…]|auto", read=_parse_variants, about=nodes)
     options.choice("--era", Era, about=msg("Windows Server version"))
     kinds = ", ".join((_ANY, *(product.id for product in CHOICES)))
@@ -81,14 +81,14 @@ def add_target_options(options: Options) -> None:
     options.choice("--witness", WitnessPlace, about=witness)
     layout = msg("add switches, teams, VLANs and a second route in this layout")
     options.choice("--network", NetworkLayout, about=layout)
-    san = msg("how nodes reach the arrays; iscsi implies --network converged")
+    san = msg("how servers reach the arrays; iscsi implies --network converged")
     options.choice("--san", SanProtocol, about=san)
     options.whole(
         "--node-memory-mib",
         _MIN_NODE_MIB,
         MOST_NODE_MIB,
         metavar="M",
-        about=msg("memory per node (default: enough for all VMs)"),
+        about=msg("memory per server (default: enough for all VMs)"),
     )
     growth = msg("growth of the workload (default: {value})", value=usual.growth_percent)
     options.whole("--growth", 0, MOST_GROWTH_PERCENT, metavar="PERCENT", about=growth)
@@ -267,7 +267,7 @@ def print_sizing(draft: Draft, console: Console) -> None:
     console.say(load_title(draft.sizes))
     heads = (
         msg("variant"),
-        msg("node size"),
+        msg("server size"),
         msg("memory in use"),
         msg("vCPUs per core"),
         msg("busy cores"),

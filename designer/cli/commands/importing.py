@@ -86,7 +86,7 @@ def run(arguments: Namespace, console: Console) -> int:
     """Write the project and print an import summary, or only write the collector script."""
     if arguments.collector is not None:
         console.put_after_answer(PreparedOutput(resource_bytes(COLLECTOR), arguments.collector, keep_backup=True))
-        console.say(msg("Script written to {file}. Run it on a cluster node.", file=arguments.collector))
+        console.say(msg("Script written to {file}. Run it on a cluster server.", file=arguments.collector))
         return 0
     missing = [name for name, value in (("INVENTORY", arguments.inventory), ("-o", arguments.output)) if not value]
     if missing:
@@ -214,7 +214,7 @@ def _document(draft: Draft, file_format: Format, file: str, console: Console) ->
 def _print_summary(draft: Draft, file: str, console: Console) -> None:
     hosts = [line for line in draft.taken if line.subject is Subject.HOST]
     if hosts:
-        console.table((msg("host"), msg("node"), msg("site")), [_host_row(draft, line) for line in hosts])
+        console.table((msg("host"), msg("server"), msg("site")), [_host_row(draft, line) for line in hosts])
         console.line("")
     if skipped := [line for line in draft.skipped if not draft.sizes or line.subject is not Subject.HOST]:
         shown = [(line.name, line.reason or "") for line in skipped[:_MAX_SHOWN]]
@@ -244,7 +244,7 @@ def _print_summary(draft: Draft, file: str, console: Console) -> None:
                 file=file,
                 label=design.label,
                 id=design.id,
-                nodes=msg_n("{n} node", "{n} nodes", len(design.nodes)),
+                nodes=msg_n("{n} server", "{n} servers", len(design.nodes)),
                 vms=role_counts(design.vms),
             )
         )

@@ -68,10 +68,10 @@ def add_options(options: Options) -> None:
         metavar="P+S[,P+S…]",
         required=True,
         read=parse_variants,
-        about=msg("number of nodes at the primary and secondary sites; one variant for each P+S; P+0 is one site"),
+        about=msg("number of servers at the primary and secondary sites; one variant for each P+S; P+0 is one site"),
     )
     options.choice("--witness", WitnessPlace, about=msg("witness type and location"))
-    options.repeatable("--no-vote", metavar="NODE", about=msg("remove this node's vote; repeatable"))
+    options.repeatable("--no-vote", metavar="NODE", about=msg("remove this server's vote; repeatable"))
     options.whole("--vms", 0, MAX_VMS, metavar="N", default=6, about=msg("number of VMs"))
     options.whole("--vm-memory-mib", 8, _MAX_VM_MIB, metavar="M", about=msg("memory per VM"))
     mixes = tuple(mix.id for mix in VM_MIXES)
@@ -81,14 +81,14 @@ def add_options(options: Options) -> None:
         _MIN_NODE_MIB,
         _MAX_NODE_MIB,
         metavar="M",
-        about=msg("memory per node (default: enough for all VMs)"),
+        about=msg("memory per server (default: enough for all VMs)"),
     )
     options.whole(
         "--secondary-memory-mib",
         _MIN_NODE_MIB,
         _MAX_NODE_MIB,
         metavar="M",
-        about=msg("memory per node at the secondary site"),
+        about=msg("memory per server at the secondary site"),
     )
     options.choice("--era", Era, about=msg("Windows Server version"))
     options.choice("--policy", FailoverPolicy, about=msg("Cluster Enabler failover policy"))
@@ -106,7 +106,7 @@ def add_options(options: Options) -> None:
     options.choice(
         "--network", NetworkLayout, about=msg("add switches, teams, VLANs and a second route in this layout")
     )
-    options.choice("--san", SanProtocol, about=msg("how nodes reach the arrays; iscsi implies --network converged"))
+    options.choice("--san", SanProtocol, about=msg("how servers reach the arrays; iscsi implies --network converged"))
     options.flag("--spread", about=msg("start the VMs at both sites"))
     options.flag("--unconfigured", about=msg("leave the Cluster Enabler to be installed and configured"))
     options.flag("--force", about=msg("overwrite an existing file"))
@@ -171,7 +171,7 @@ def run(arguments: Namespace, console: Console) -> int:
                 file=arguments.out,
                 label=design.label,
                 id=design.id,
-                nodes=msg_n("{n} node", "{n} nodes", len(design.nodes)),
+                nodes=msg_n("{n} server", "{n} servers", len(design.nodes)),
                 vms=msg_n("{n} VM", "{n} VMs", len(design.vms)),
             )
         )

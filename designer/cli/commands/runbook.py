@@ -24,7 +24,7 @@ def add_options(options: Options) -> None:
     options.option("--design", metavar="ID", about=msg("design to use (default: the one that report documents)"))
     options.option("-o", "--output", metavar="OUT.ps1|.md", required=True, about=msg("output file"))
     options.choice(
-        "--dialect", Dialect, about=msg("Windows version to generate commands for (default: that of the oldest node)")
+        "--dialect", Dialect, about=msg("Windows version to generate commands for (default: that of the oldest server)")
     )
 
 

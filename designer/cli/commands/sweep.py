@@ -30,7 +30,7 @@ def add_options(options: Options) -> None:
         metavar="P+S",
         required=True,
         read=_parse_max_nodes,
-        about=msg("maximum number of nodes at the primary and secondary sites, such as 4+4"),
+        about=msg("maximum number of servers at the primary and secondary sites, such as 4+4"),
     )
     options.option(
         "--storage",
@@ -140,10 +140,10 @@ def _print_front(design: Design, sweep: Sweep, console: Console) -> None:
         msg("variant"),
         msg("witness"),
         msg("non-voting"),
-        msg("nodes"),
+        msg("servers"),
         msg("cost"),
         msg("downtime min/year"),
-        msg("node failure"),
+        msg("server failure"),
         msg("site failure"),
         msg("LAN failure"),
         msg("errors"),

@@ -140,7 +140,9 @@ def add_options(options: Options) -> None:
     add_write_options(options)
     options.choice("--era", Era, about=msg("Windows Server version"))
     options.choice("--accept-storage", AcceptedStorage, about=msg("storage that the client accepts"))
-    options.choice("--restart-on-site", _YES_OR_NO, about=msg("whether a failed node's VMs must restart at their site"))
+    options.choice(
+        "--restart-on-site", _YES_OR_NO, about=msg("whether a failed server's VMs must restart at their site")
+    )
     add_array_options(options)
     about_confirm = msg("the server vendor supports S2D stretch, or the array vendor confirms the data reduction")
     options.choice("--confirm", (VENDOR_SUPPORT, CONFIRMED_REDUCTION), about=about_confirm)

@@ -95,7 +95,7 @@ class OtherNodeCounts:
         for count in sorted(hopeful, key=self._estimate)[:_MOST_BUILT]:
             self._step()
             if design := self._built(count, start):
-                yield ChangedDesign(self._base, design, (msg("another node count"),))
+                yield ChangedDesign(self._base, design, (msg("another server count"),))
 
     def _estimate(self, count: CountCandidate) -> float:
         """Return the count's lower bound, raised by as much as the base costs above its own."""

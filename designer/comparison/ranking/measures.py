@@ -230,7 +230,7 @@ def _site_then_node(variant: Assessment) -> WorstCase | None:
 
 
 _NODE = _FailureRow(
-    OverviewTopic.NODE, lambda variant: variant.singles.worst_case(FailureKind.NODE), msg("when a node fails")
+    OverviewTopic.NODE, lambda variant: variant.singles.worst_case(FailureKind.NODE), msg("when a server fails")
 )
 _SITE = _FailureRow(
     OverviewTopic.SITE,
@@ -243,7 +243,7 @@ _LINK = _FailureRow(
 _SITE_THEN_NODE = _FailureRow(
     OverviewTopic.SITE_THEN_NODE,
     _site_then_node,
-    SiteText(msg("when a site and then a node fail"), msg("when a rack and then a node fail")),
+    SiteText(msg("when a site and then a server fail"), msg("when a rack and then a server fail")),
 )
 
 SERVERS = Measure(

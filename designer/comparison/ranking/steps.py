@@ -178,7 +178,7 @@ def _shortfall(rival: Assessment, first: Assessment) -> Message:
     if missed := missed_only_by(rival, first):
         return msg("does not meet {targets}", targets=the_targets_text(rival.design, missed))
     if lacks_local_node(rival) and not lacks_local_node(first):
-        return msg("has no second local node for the VMs of a failed one")
+        return msg("has no second local server for the VMs of a failed one")
     titles = tuple(msg("“{title}”", title=title) for title in rival.errors if title not in first.errors)
     if titles:
         return msg_n("has the error {titles}", "has the errors {titles}", len(titles), titles=titles)
@@ -194,7 +194,7 @@ def _obstacle(rival: Assessment, first: Assessment) -> Message | None:
     if rival.idle_count > first.idle_count:
         return msg("has VMs that cannot run")
     if has_unsupported_nodes(rival) and not has_unsupported_nodes(first):
-        return msg("has nodes that its storage product does not support")
+        return msg("has servers that its storage product does not support")
     if is_too_far(rival) and not is_too_far(first):
         if exceeds_one_location(rival.design):
             return msg("needs both sites in one location")

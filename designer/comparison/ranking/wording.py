@@ -110,7 +110,7 @@ def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
             labels=too_new,
         )
     if unsupported := labels_of(has_unsupported_nodes):
-        yield msg("The storage product does not support the nodes of {labels}.", labels=unsupported)
+        yield msg("The storage product does not support the servers of {labels}.", labels=unsupported)
     if far := labels_of(is_too_far):
         yield msg_n(
             "{labels} cannot work at the distance or latency between the sites.",
@@ -443,7 +443,7 @@ def _target_claim(variant: Assessment, missed: TargetCheck) -> Message:
 def _lead(first: Assessment, rival: Assessment) -> tuple[OverviewTopic, Message]:
     """Say, without a subject, why a variant is ahead of one that misses as many targets."""
     if lacks_local_node(first) < lacks_local_node(rival):
-        return OverviewTopic.NODE, msg("has a second local node for the VMs of a failed one")
+        return OverviewTopic.NODE, msg("has a second local server for the VMs of a failed one")
     if len(first.errors) < len(rival.errors):
         return OverviewTopic.WARNINGS, _lacks_errors(first, rival)
     if assumes_one_location(rival.design) and not assumes_one_location(first.design):

@@ -126,7 +126,7 @@ def _classify(design: Design, event: str) -> tuple[tuple[int, int], Message | No
         is_route = len(losses) == 1 and any(link.id == losses[0].id for link in design.routes)
         return (_SINGLE_ORDER.index(LossKind.LINK), int(is_route)), msg("any one route") if is_route else None
     if len(losses) > 1:
-        title = worded_for(SiteText(msg("one node at each site"), msg("one node in each rack")), design)
+        title = worded_for(SiteText(msg("one server at each site"), msg("one server in each rack")), design)
         is_pair = kinds == {LossKind.NODE} and len({design.node(loss.id).site for loss in losses}) > 1
         return ((_DOUBLE, 0), title) if is_pair else ((_DOUBLE, 1), None)
     kind = losses[0].kind

@@ -150,7 +150,7 @@ def _name_forms(design: Design, cluster: Design) -> list[Message | str]:
     title = name if name.casefold().startswith("cluster") else msg("Cluster {name}", name=name)
     if cluster is design:
         return [title, name]
-    count = msg_n("{n} node", "{n} nodes", len(cluster.nodes))
+    count = msg_n("{n} server", "{n} servers", len(cluster.nodes))
     members = (msg("{nodes} and a witness", nodes=count), count) if cluster.witness else (count,)
     return [*(with_dot(title, facts) for facts in members), title, name]
 

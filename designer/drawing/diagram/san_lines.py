@@ -166,7 +166,9 @@ def _wire_trunk(wiring: LinkPainter, arrays: tuple[str, str], junction: Point, l
         LinkKind.REMOTE_SAN, wiring.down_health(*(link.id for link in links)) if is_down else Health.UP
     )
     trunk = line_marks(curve, stroke)
-    hint = msg_n("Host paths of {n} node to the other site", "Host paths of {n} nodes to the other site", len(links))
+    hint = msg_n(
+        "Host paths of {n} server to the other site", "Host paths of {n} servers to the other site", len(links)
+    )
     for link in links:
         marks = trunk if link is links[0] else (dot(junction, 2.0, stroke.role),)
         bounds = bounds_of(trunk).grown(2)

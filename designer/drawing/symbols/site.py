@@ -127,4 +127,4 @@ def counts_text(nodes: int, votes: int, configured: int) -> Message | None:
     """``2 nodes · 2 votes``; only the votes for a site without nodes; None if it has neither."""
     if not nodes:
         return votes_text(votes, configured) if configured else None
-    return with_dot(msg_n("{n} node", "{n} nodes", nodes), votes_text(votes, votes))
+    return with_dot(msg_n("{n} server", "{n} servers", nodes), votes_text(votes, votes))

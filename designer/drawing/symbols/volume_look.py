@@ -84,7 +84,7 @@ class _ClusterEnablerLook(VolumeLook):
 
 class _StorageReplicaLook(VolumeLook):
     is_between_hosts = True
-    sender = msg("by the nodes")
+    sender = msg("by the servers")
     closed_copy = msg("not mounted")
 
     @property
@@ -113,7 +113,7 @@ class _ActiveActiveLook(VolumeLook):
 
 
 class _PoolLook(VolumeLook):
-    sender = msg("by the nodes")
+    sender = msg("by the servers")
     without_link = None
     replicator = msg("Mirror between racks")
     is_protected = has_equal_copies = True

@@ -63,7 +63,7 @@ class NodeSet(Struct, frozen=True):
     @property
     def count(self) -> Message | None:
         """``16 nodes``; None for a single one."""
-        return msg_n("{n} node", "{n} nodes", len(self.nodes)) if self.nodes[1:] else None
+        return msg_n("{n} server", "{n} servers", len(self.nodes)) if self.nodes[1:] else None
 
 
 @dataclass(frozen=True)

@@ -38,7 +38,7 @@ _LINES_WITH_SWITCHES = {
 }
 _LINES_WITHOUT_SWITCHES = {
     Role.PRIMARY: msg_in("in a legend", "link between the sites"),
-    Role.DIM: msg_in("in a legend", "connection of a node"),
+    Role.DIM: msg_in("in a legend", "connection of a server"),
 }
 
 

@@ -135,7 +135,7 @@ class EnablerDraft:
         if old.policy is not new.policy:
             lines.append(msg("Default group policy: {policy}", policy=name_of_choice(new.policy)))
         if nodes:
-            lines.append(msg_n("Install the service on {n} node", "Install the service on {n} nodes", nodes))
+            lines.append(msg_n("Install the service on {n} server", "Install the service on {n} servers", nodes))
         if groups:
             lines.append(msg_n("Configure {n} group", "Configure {n} groups", groups))
         return tuple(lines)

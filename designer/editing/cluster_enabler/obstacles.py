@@ -134,7 +134,9 @@ def _unsuitable_cluster(design: Design) -> Obstacle | None:
         remedy = msg("There is nothing to configure.")
         return Obstacle("not-needed", EnablerStage.CHOOSE_CLUSTER, (), message, remedy, (), Standing.JUDGEMENT)
     if (message := why_short_of_nodes(design)) is not None:
-        return Obstacle("one-site", EnablerStage.CHOOSE_CLUSTER, (), message, msg("Add a node at each site."), ("S1",))
+        return Obstacle(
+            "one-site", EnablerStage.CHOOSE_CLUSTER, (), message, msg("Add a server at each site."), ("S1",)
+        )
     if (message := why_short_of_arrays(design)) is not None:
         remedy = msg("Add an array at each site and replicate the LUNs.")
         return Obstacle("no-arrays", EnablerStage.DISCOVER, (), message, remedy, ("S1",))
@@ -163,7 +165,7 @@ def _missing_paths(design: Design) -> Iterator[Obstacle]:
             msg("Storage discovery fails on {node}: it has no path to {arrays}.", node=node.name, arrays=arrays)
             if missing
             else msg("Storage discovery fails on {node}: its site has no array.", node=node.name),
-            msg("Connect every node to the array at its site."),
+            msg("Connect every server to the array at its site."),
             ("S1",),
             fixes=(MacroCommand(connect, msg("Connect {a} and {b}", a=node.name, b=arrays)),) if missing else (),
         )
@@ -211,7 +213,7 @@ def _wrong_release(design: Design) -> Iterator[Obstacle]:
             EnablerStage.INSTALL,
             ids(node for node in design.nodes if node.os not in release.eras),
             msg(
-                "{product} {version} is not known to support the Windows version of the nodes.",
+                "{product} {version} is not known to support the Windows version of the servers.",
                 product=name_of_choice(enabler.product),
                 version=enabler.version,
             ),

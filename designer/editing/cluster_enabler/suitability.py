@@ -29,7 +29,7 @@ def why_needless(design: Design) -> Message | None:
 def why_short_of_nodes(design: Design) -> Message | None:
     if is_stretched(design):
         return None
-    return msg("The cluster does not have nodes at two sites, so there is no site to fail over to.")
+    return msg("The cluster does not have servers at two sites, so there is no site to fail over to.")
 
 
 def why_short_of_arrays(design: Design) -> Message | None:

@@ -35,7 +35,7 @@ class AddSwitch(DesignCommand, frozen=True):
         if design.network_layout is None:
             raise refusal("no-network-layout", msg("Choose a network layout first."))
         if not (design.nodes_in(self.site_id) or design.switches_in(self.site_id)):
-            raise refusal("cannot-stand-there", msg("A switch needs a site with nodes."))
+            raise refusal("cannot-stand-there", msg("A switch needs a site with servers."))
         return further_switch(design, design.site(self.site_id))
 
 
@@ -183,7 +183,7 @@ class RemovePort(BaseCommand, frozen=True):
                 hint=msg("First choose another port for each adapter, or delete its network."),
             )
         if not kept:
-            raise refusal("port-in-use", msg("A node's last port cannot be removed."))
+            raise refusal("port-in-use", msg("A server's last port cannot be removed."))
         nics = tuple(nic.evolve(port="") if nic.port == self.name else nic for nic in node.nics)
         project = SetProperty(design.id, node.id, "nics", nics).apply(project)
         return SetProperty(design.id, node.id, "ports", kept).apply(project)

@@ -162,7 +162,9 @@ class CopyBeside(BaseCommand, frozen=True):
     def apply(self, project: Project) -> Project:
         design = project.design(self.design_id)
         if not isinstance(element_of(design, self.element_id), Node | Array):
-            raise refusal("not-to-copy", msg("Only nodes and arrays can be copied with their links."), self.element_id)
+            raise refusal(
+                "not-to-copy", msg("Only servers and arrays can be copied with their links."), self.element_id
+            )
         dx, dy = self._free_place(design)
         text = clipboard.copy(design, (self.element_id,))
         return Paste(self.design_id, text, dx, dy, wording=self.wording).apply(project)

@@ -116,7 +116,7 @@ def _site_roles(design: Design, fragment: Fragment, inside: str | None) -> list[
         if site is None or (has_cards and not design.nodes_in(site.id) and not design.arrays_in(site.id)):
             vacant.append(role)
     if len(vacant) < len(sites):
-        reason = msg("A variant has at most two sites with nodes. To enlarge a site, copy its nodes instead.")
+        reason = msg("A variant has at most two sites with servers. To enlarge a site, copy its servers instead.")
         raise refusal("sites-complete", reason)
     return [(site, site.role if site.role in vacant else vacant[0]) for site in sites]
 

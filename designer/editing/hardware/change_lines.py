@@ -73,7 +73,7 @@ def _moves(before: Design, after: Design) -> tuple[Message, ...]:
     pairs = [(before.vm(vm.id), vm) for vm in after.vms if vm.id in before.by_id]
     lines = []
     if moved := sum(old.node != new.node for old, new in pairs):
-        lines.append(msg_n("{n} VM moves to another node", "{n} VMs move to other nodes", moved))
+        lines.append(msg_n("{n} VM moves to another server", "{n} VMs move to other servers", moved))
     if moved := sum(old.luns != new.luns for old, new in pairs):
         lines.append(msg_n("{n} VM moves to another volume", "{n} VMs move to other volumes", moved))
     return tuple(lines)

@@ -250,14 +250,14 @@ SITES = _of_design(msg("Sites"), lambda design: (site.name for site in design.si
 WITNESS = _of_design(msg("Witness"), lambda design: (name_of_choice(design.witness.kind),) if design.witness else ())
 VOTES = _of_kept_elements(msg("Votes"), lambda design: {node.id: (str(node.votes),) for node in design.nodes})
 NODES_WITHOUT_VOTE = _of_design(
-    msg("Nodes without a vote"), lambda design: (node.name for node in design.nodes if not node.votes)
+    msg("Servers without a vote"), lambda design: (node.name for node in design.nodes if not node.votes)
 )
 
 # Servers
-NODES = _of_design(msg("Nodes"), _node_counts)
-MEMORY = _of_servers(msg("Memory per node"), partial(_node_sizes, ValueKind.MEMORY))
-CORES = _of_servers(msg("Cores per node"), partial(_node_sizes, ValueKind.CPU))
-DRIVES = _of_servers(msg("Drives per node"), _drives)
+NODES = _of_design(msg("Servers"), _node_counts)
+MEMORY = _of_servers(msg("Memory per server"), partial(_node_sizes, ValueKind.MEMORY))
+CORES = _of_servers(msg("Cores per server"), partial(_node_sizes, ValueKind.CPU))
+DRIVES = _of_servers(msg("Drives per server"), _drives)
 CPUS = _of_servers(msg("CPUs"), _cpu_families)
 CPU_COMPATIBILITY = _of_kept_elements(field_label("processor_compatibility"), _compatibility_modes)
 

@@ -34,7 +34,7 @@ def complete_storage(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | 
         steps.do(adding)
     steps.do(WireStorage(steps.design_id, steps.words))
     if len(steps.design.nodes) > len(before.nodes):
-        return msg("Complete both sites with nodes and storage")
+        return msg("Complete both sites with servers and storage")
     if len(steps.design.arrays) > len(before.arrays):
         return msg("Add the second array") if before.arrays else msg("Add arrays")
     return msg("Set up the volumes and their replication")
@@ -44,7 +44,7 @@ def add_missing_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message: 
     for missing in (missing_parts.sites, missing_parts.nodes):
         for adding in missing(steps.design, steps.words):
             steps.do(adding)
-    return msg("Add the missing nodes")
+    return msg("Add the missing servers")
 
 
 def equalise_nodes(steps: FixBuilder, subjects: tuple[str, ...]) -> Message | None:

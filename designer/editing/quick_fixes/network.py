@@ -53,7 +53,7 @@ def _cable_like_the_others(steps: FixBuilder, subjects: tuple[str, ...]) -> Mess
         cables = Counter((port.name, port.switch) for other in others for port in other.ports if port.switch)
         usual = {name: switch for (name, switch), _ in reversed(cables.most_common())}
         steps.set(node.id, "ports", tuple(port.evolve(switch=usual.get(port.name, port.switch)) for port in node.ports))
-    return msg("Cable {what} like the other nodes", what=steps.named(subjects))
+    return msg("Cable {what} like the other servers", what=steps.named(subjects))
 
 
 def _larger_switch(steps: FixBuilder, subjects: tuple[str, ...]) -> Message:

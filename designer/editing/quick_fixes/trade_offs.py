@@ -16,6 +16,6 @@ TRADE_OFFS: dict[str, Message] = {
     "QU03": _WITNESS_RACE,
     "QU04": _WITNESS_RACE,
     "QU05": _WITNESS_RACE,
-    "QU12": msg("Trade-off: the quorum no longer adapts when nodes fail one after another."),
-    "QU16": msg("Trade-off: a failed node is detected later."),
+    "QU12": msg("Trade-off: the quorum no longer adapts when servers fail one after another."),
+    "QU16": msg("Trade-off: a failed server is detected later."),
 }

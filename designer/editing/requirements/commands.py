@@ -143,7 +143,7 @@ class SetHostNames(BaseCommand, frozen=True):
         first = self.first.strip()
         first += "01" if first and not re.search(r"\d(\.|$)", first) and "." not in first else ""
         if free_computer_name(first, taken) != first:
-            raise refusal("name-taken", msg("A node of the other site is already called {name}.", name=first))
+            raise refusal("name-taken", msg("A server of the other site is already called {name}.", name=first))
         names: dict[str, str] = {}
         for node_id in dict.fromkeys(node_ids):
             names[node_id] = free_computer_name(first, [*taken, *names.values()])

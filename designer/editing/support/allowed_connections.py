@@ -155,7 +155,7 @@ def _refusal_by_kind(design: Design, first: Element, second: Element) -> Message
             return _callout_refusal(design, first, second)
         case None:
             return msg(
-                "{a} and {b} cannot be connected. Connect a node and an array, two arrays, two sites, or a site and "
+                "{a} and {b} cannot be connected. Connect a server and an array, two arrays, two sites, or a site and "
                 "the witness.",
                 a=design.name_of(first.id),
                 b=design.name_of(second.id),
@@ -191,7 +191,7 @@ def placement_refusal(design: Design, kind: type[Element], site_id: str) -> Mess
     if issubclass(kind, Node | Array) and site.role is SiteRole.THIRD:
         return msg("{site} is a third site and can host only the witness.", site=site.name)
     if not issubclass(kind, SiteMember):
-        return msg("Only nodes, arrays, boxes and the witness can be placed in a site.")
+        return msg("Only servers, arrays, boxes and the witness can be placed in a site.")
     return None
 
 

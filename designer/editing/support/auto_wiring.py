@@ -192,7 +192,7 @@ def _with_quorum_site(design: Design, site_id: str, platform: Platform) -> Desig
 def _with_array(before: Design, design: Design, array: Array, words: DefaultNames, *, is_copy: bool) -> Design:
     usual = template(platform_of(before)).arrays
     if (not usual and not before.arrays) or design.site(array.site).role in platform_of(before).product.pooled_sites:
-        reason = msg("Storage Spaces Direct uses the nodes' own drives. For arrays, change the storage product.")
+        reason = msg("Storage Spaces Direct uses the servers' own drives. For arrays, change the storage product.")
         raise refusal("cannot-stand-there", reason, array.site)
     if not usual or before.arrays_in(array.site):
         return design

@@ -350,7 +350,7 @@ def host_site(design: Design, kind: type[Node | Array], inside: str | None, poin
     for site in design.sites:
         if allowed_connections.placement_refusal(design, kind, site.id) is None:
             return site
-    raise refusal("no-site", msg("Nodes and arrays belong to a site. Add a primary or secondary site first."))
+    raise refusal("no-site", msg("Servers and arrays belong to a site. Add a primary or secondary site first."))
 
 
 def host_node(design: Design, inside: str | None) -> Node:
@@ -362,10 +362,10 @@ def host_node(design: Design, inside: str | None) -> Node:
         nodes = design.nodes_in(inside) if isinstance(host, Site) else ()
         if nodes:
             return nodes[0]
-        raise refusal("no-node", msg("A VM needs a node; {host} has none.", host=design.name_of(inside)), inside)
+        raise refusal("no-node", msg("A VM needs a server; {host} has none.", host=design.name_of(inside)), inside)
     if design.nodes:
         return min(design.nodes, key=lambda node: design.site(node.site).role is not SiteRole.PRIMARY)
-    raise refusal("no-node", msg("A VM needs a node. Add a node first."))
+    raise refusal("no-node", msg("A VM needs a server. Add a server first."))
 
 
 def emptiest_node(design: Design, site_id: str) -> Node:
@@ -407,7 +407,7 @@ _ADD_ROLE_LABELS = {
 }
 _ADD_LABELS: dict[ElementKind, Message] = {
     ElementKind.SITE: msg("Add a site"),
-    ElementKind.NODE: msg("Add a node"),
+    ElementKind.NODE: msg("Add a server"),
     ElementKind.ARRAY: msg("Add an array"),
     ElementKind.VM: msg("Add a VM"),
     ElementKind.LUN: msg("Add a LUN"),

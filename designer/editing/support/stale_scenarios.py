@@ -51,11 +51,14 @@ def _missing_for_generated(scenario: Scenario, design: Design) -> list[Message]:
         return []
     sites_with_nodes = {node.site for node in design.nodes}
     if len(sites_with_nodes) <= 1 or not copies_any_data(design):
-        return [msg("nodes and a copy of the VMs at a second site")]
+        return [msg("servers and a copy of the VMs at a second site")]
     if scenario.site is None or scenario.site in sites_with_nodes:
         return []
     return [
-        msg("nodes at “{site}”", site=design.name_of(scenario.site) if scenario.site in design.by_id else scenario.site)
+        msg(
+            "servers at “{site}”",
+            site=design.name_of(scenario.site) if scenario.site in design.by_id else scenario.site,
+        )
     ]
 
 

@@ -211,7 +211,7 @@ def why_not_forced(context: EventContext, node_id: str) -> Message | None:
     # Until the regroup has ended, the members are those from before the change, and some of them may be dead.
     if (regrouping := context.procedure_of(CLUSTER)) is not None:
         is_detecting = bool(regrouping.unheard) and regrouping.phase in {None, Phase.DETECT}
-        return msg("the cluster is still detecting the failure") if is_detecting else msg("the nodes are regrouping")
+        return msg("the cluster is still detecting the failure") if is_detecting else msg("the servers are regrouping")
     if node_id in members:
         return msg("{node} is already in a running cluster", node=plan.name(node_id))
     return msg_n(

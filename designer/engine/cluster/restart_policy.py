@@ -64,7 +64,7 @@ from designer.resilience.failover.dependencies import WORDS
 from designer.resilience.failover.options import is_started_by_hand, options
 
 _PENDING = frozenset({ResourceStatus.ONLINE_PENDING, ResourceStatus.OFFLINE_PENDING})
-_NO_TARGET = msg("Its restart attempts are exhausted, and no node is available for automatic failover.")
+_NO_TARGET = msg("Its restart attempts are exhausted, and no server is available for automatic failover.")
 
 
 def watch_resources(context: EventContext) -> None:

@@ -310,7 +310,7 @@ def compile_design(design: Design, begins_at_min: int = 0) -> tuple[Plan, Cluste
     """Return the plan and the initial state. Raises :class:`SimulationRefused` if the cluster cannot start."""
     if not design.nodes:
         raise SimulationRefused(
-            "run-without-nodes", msg("The design {design} has no nodes. Add at least one.", design=design.label)
+            "run-without-nodes", msg("The design {design} has no servers. Add at least one.", design=design.label)
         )
     plan = Plan(design, begins_at_min)
     quorum = _initial_quorum(plan)
@@ -345,7 +345,7 @@ def _no_quorum_error(design: Design, quorum: QuorumState) -> SimulationRefused:
         return SimulationRefused(
             code,
             msg("The design {design} has no quorum votes, so its cluster cannot start.", design=design.label),
-            hint=msg("Assign votes to the nodes so that the total, including the witness, is odd."),
+            hint=msg("Assign votes to the servers so that the total, including the witness, is odd."),
         )
     return SimulationRefused(
         code,
@@ -356,7 +356,7 @@ def _no_quorum_error(design: Design, quorum: QuorumState) -> SimulationRefused:
             held=quorum.votes_held,
             need=quorum.need,
         ),
-        hint=msg("Connect the nodes with a cluster network, or change the votes or the quorum model."),
+        hint=msg("Connect the servers with a cluster network, or change the votes or the quorum model."),
     )
 
 

@@ -145,7 +145,7 @@ def explain_broken_off(reason: Message) -> Narration:
 def explain_new_vm_down(vm: str) -> Narration:
     return Narration(
         msg("{vm} goes down with its server or its storage", vm=vm),
-        msg("It is not a cluster role yet, so no other node restarts it."),
+        msg("It is not a cluster role yet, so no other server restarts it."),
         _NOTHING,
         _SOURCE,
         StepKind.VM_DOWN,
@@ -155,7 +155,7 @@ def explain_new_vm_down(vm: str) -> Narration:
 def explain_new_vm_off(vm: str) -> Narration:
     return Narration(
         msg("{vm} is restored, but cannot start", vm=vm),
-        msg("No node of the site has enough free memory for it."),
+        msg("No server of the site has enough free memory for it."),
         _NOTHING,
         _SOURCE,
         StepKind.VM_STAYS_OFF,

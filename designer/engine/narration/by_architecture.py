@@ -22,7 +22,7 @@ class ClusterNarrator:
             msg("The cluster waits up to {time} for {node}; its VMs are Unmonitored", node=node, time=time),
             msg(
                 "From Windows Server 2016 on, the survivors wait for ResiliencyDefaultPeriod before they fail over: "
-                "they cannot tell a dead node from an isolated one."
+                "they cannot tell a dead server from an isolated one."
             ),
             self._without_period,
             "S7, S56",

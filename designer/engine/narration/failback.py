@@ -14,7 +14,7 @@ def explain_automatic_failback(node: str, vm: str, *, is_live: bool = False) -> 
     return Narration(
         msg("{node} is back: the group of {vm} fails back", node=node, vm=vm),
         live if is_live else offline,
-        msg("The group would stay on the node it failed over to."),
+        msg("The group would stay on the server it failed over to."),
         "docs/model/failover.md; S6, S523" if is_live else "docs/model/failover.md; S6, S8",
         StepKind.AUTO_FAILBACK,
     )
@@ -26,7 +26,7 @@ def explain_manual_failback(vms: tuple[str, ...], *, skips_window: bool) -> Narr
         why = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
     else:
         why = msg("A manual failback returns the volumes, and then the running VMs, where that is possible.")
-    otherwise = msg("The VMs would stay on their current nodes.")
+    otherwise = msg("The VMs would stay on their current servers.")
     return Narration(
         what, why, otherwise, "docs/model/failover.md, docs/model/storage.md; S6, S21", StepKind.FAILBACK_REQUESTED
     )
@@ -49,7 +49,7 @@ def explain_delayed_failback(vm: str, node: str) -> Narration:
             vm=vm,
             node=node,
         ),
-        msg("Delay Failback: the Cluster Enabler has moved the current node to the top of the preferred owners."),
+        msg("Delay Failback: the Cluster Enabler has moved the current server to the top of the preferred owners."),
         msg("The group would fail back immediately and interrupt {vm} a second time.", vm=vm),
         "docs/model/storage.md, docs/model/failover.md; S21",
         StepKind.FAILBACK_DEFERRED,

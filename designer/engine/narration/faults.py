@@ -20,7 +20,7 @@ def explain_fault(what: Message, *, is_degradation: bool = False) -> Narration:
 def explain_node_crash(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} goes down with {node}", vm=vm, node=node),
-        msg("Its memory state is lost with the node; acknowledged writes are on its disk."),
+        msg("Its memory state is lost with the server; acknowledged writes are on its disk."),
         msg("{vm} would keep its memory state.", vm=vm),
         "docs/model/migration.md, docs/model/failures.md",
         StepKind.VM_DOWN,
@@ -40,7 +40,7 @@ def explain_repair(what: Message) -> Narration:
 def explain_guest_crash(vm: str, *, is_vm: bool = True) -> Narration:
     return Narration(
         msg("The guest OS of {vm} crashes", vm=vm) if is_vm else msg("The service of {vm} crashes", vm=vm),
-        msg("By default, a cluster first tries to restart a crashed role on the same node."),
+        msg("By default, a cluster first tries to restart a crashed role on the same server."),
         msg("{vm} would keep its memory state.", vm=vm),
         "docs/model/failover.md; S5, S8",
         StepKind.GUEST_CRASHED,
@@ -49,7 +49,7 @@ def explain_guest_crash(vm: str, *, is_vm: bool = True) -> Narration:
 
 def explain_stall(vm: str, node: str) -> Narration:
     text = msg("The disk of {vm} does not respond on {node}", vm=vm, node=node)
-    why = msg("The node cannot access a writable copy; its I/O waits until the timeout.")
+    why = msg("The server cannot access a writable copy; its I/O waits until the timeout.")
     return explain_stop(vm, text, why, StepKind.VM_STALLED)
 
 
@@ -67,7 +67,7 @@ def explain_path_failover(nodes: tuple[str, ...], pause_us: int) -> Narration:
     return Narration(
         msg("I/O on {nodes} pauses for {time} (assumed)", nodes=nodes, time=duration_text(pause_us)),
         msg("The iSCSI initiator holds the requests of a lost path for LinkDownTime; then they take another path."),
-        msg("Without another path, the nodes would lose their disks."),
+        msg("Without another path, the servers would lose their disks."),
         "docs/networks.md#iscsi; S430; assumed",
         StepKind.PATH_FAILOVER,
     )

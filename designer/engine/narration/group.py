@@ -58,18 +58,18 @@ _OFFLINE_WHY: dict[ResourceKind, tuple[Message, Message]] = {
     ),
     ResourceKind.DISK: (
         msg("Nothing uses the disk any more: its handle is closed and its reservation released."),
-        msg("Both nodes would mount the same volume and corrupt its file system."),
+        msg("Both servers would mount the same volume and corrupt its file system."),
     ),
     ResourceKind.ENABLER: (
         msg("The disk that depends on it is offline. Going offline does not affect the arrays."),
-        msg("The group could not leave the node, because one of its resources would still be online there."),
+        msg("The group could not leave the server, because one of its resources would still be online there."),
     ),
 }
 
 
 _FURTHER_OFFLINE = (
     msg("No online resource depends on it any more, and a group moves with all its resources."),
-    msg("It would stay online on a node that no longer owns its group."),
+    msg("It would stay online on a server that no longer owns its group."),
 )
 
 
@@ -86,11 +86,11 @@ _ONLINE_WHY: dict[ResourceKind, tuple[Message, Message]] = {
     ),
     ResourceKind.DISK: (
         msg("The storage is ready on this side: the disk is reserved and its volume mounted."),
-        msg("The VM's files would not be accessible from this node."),
+        msg("The VM's files would not be accessible from this server."),
     ),
     ResourceKind.CONFIGURATION: (
         msg("The disk is online, so the VM's configuration can be read from it."),
-        msg("The VM would not be registered on the node."),
+        msg("The VM would not be registered on the server."),
     ),
     ResourceKind.VM: (
         msg("All dependencies of the VM are online."),
@@ -106,7 +106,7 @@ _SERVICE_OFFLINE_WHY = _OFFLINE_WHY | {
     ),
     ResourceKind.CONFIGURATION: (
         msg("The service is offline, so its network name can be released."),
-        msg("Two nodes would answer to the same name."),
+        msg("Two servers would answer to the same name."),
     ),
 }
 """In a role that is not a VM, the service stands for the VM and the network name for its configuration."""
@@ -114,7 +114,7 @@ _SERVICE_OFFLINE_WHY = _OFFLINE_WHY | {
 _SERVICE_ONLINE_WHY = _ONLINE_WHY | {
     ResourceKind.DISK: (
         msg("The storage is ready on this side: the disk is reserved and its volume mounted."),
-        msg("The service's data would not be accessible from this node."),
+        msg("The service's data would not be accessible from this server."),
     ),
     ResourceKind.CONFIGURATION: (
         msg("An IP address is online, so the name can be registered in DNS."),
@@ -126,8 +126,8 @@ _SERVICE_ONLINE_WHY = _ONLINE_WHY | {
 def explain_owner_change(vm: str, source: str, target: str) -> Narration:
     return Narration(
         msg("Ownership of the {vm} group moves from {source} to {target}", vm=vm, source=source, target=target),
-        msg("All resources of a group are on one node, and all of them are offline now."),
-        msg("The resources could not come online on the other node."),
+        msg("All resources of a group are on one server, and all of them are offline now."),
+        msg("The resources could not come online on the other server."),
         "docs/model/failover.md; S8",
         StepKind.OWNER_CHANGED,
     )
@@ -136,8 +136,8 @@ def explain_owner_change(vm: str, source: str, target: str) -> Narration:
 def explain_group_offline(vm: str, node: str) -> Narration:
     return Narration(
         msg("The group of {vm} is offline on {node}", vm=vm, node=node),
-        msg("All resources of a group are on one node, so all go offline before the owner changes."),
-        msg("Two nodes would use the same resources."),
+        msg("All resources of a group are on one server, so all go offline before the owner changes."),
+        msg("Two servers would use the same resources."),
         "docs/model/failover.md; S8",
         StepKind.GROUP_OFFLINE,
     )
@@ -166,7 +166,7 @@ def explain_termination(vm: str, node: str, name: str, *, limit_us: int, deadloc
     otherwise = (
         msg("The group would stay pending indefinitely, with no recovery attempt.")
         if online
-        else msg("The group could not leave the node.")
+        else msg("The group could not leave the server.")
     )
     return Narration(text, why, otherwise, "docs/model/failover.md; S5", StepKind.RESOURCE_TERMINATED)
 
@@ -176,7 +176,7 @@ def explain_left_failed(vm: str, kind: str, node: str) -> Narration:
     return Narration(
         msg("{resource} of {vm} stays failed on {node}", resource=str(kind), vm=vm, node=node),
         msg("Its restart action does not fail the group over."),
-        msg("If the restart action allowed failover, another node would be tried."),
+        msg("If the restart action allowed failover, another server would be tried."),
         "docs/model/failover.md; S5",
         StepKind.RESOURCE_LEFT_FAILED,
     )
@@ -198,7 +198,7 @@ def explain_no_service(vm: str, node: str) -> Narration:
 def _explain_last_attempt(text: Message) -> Narration:
     return Narration(
         text,
-        msg("A group that has used up its restarts fails over, if another node can bring it online."),
+        msg("A group that has used up its restarts fails over, if another server can bring it online."),
         msg("The cluster would keep retrying in the same place."),
         "docs/model/failover.md, docs/model/failures.md; S5, S6",
         StepKind.RESTARTS_EXHAUSTED,
@@ -230,7 +230,7 @@ def explain_failback_window(vm: str) -> Narration:
     return Narration(
         msg("The failback window of the {vm} group opens", vm=vm),
         msg("The cluster now checks whether the preferred owner is available."),
-        msg("The group would stay on its current node until moved manually."),
+        msg("The group would stay on its current server until moved manually."),
         "docs/model/failover.md; S6",
         StepKind.FAILBACK_WINDOW_OPENED,
     )
@@ -301,7 +301,7 @@ def explain_running(vm: str, node: str, outage_us: int, *, kept_us: int | None =
         )
     return Narration(
         msg("{vm} is running on {node} after {time} of downtime", vm=vm, node=node, time=time),
-        msg("All its dependencies are online on this node."),
+        msg("All its dependencies are online on this server."),
         msg("The outage would continue."),
         "docs/model/timings.md",
         StepKind.VM_RUNNING,

@@ -24,7 +24,7 @@ class CopyLoss(Enum):
 
 
 _WHY_LOST = {
-    CopyLoss.NODE: msg("Test copies go down with their node. They are not clustered, so nothing restarts them."),
+    CopyLoss.NODE: msg("Test copies go down with their server. They are not clustered, so nothing restarts them."),
     CopyLoss.DISKS: msg("The test copies cannot reach their disks. They are not clustered, so nothing restarts them."),
     CopyLoss.MEMORY: msg("A real VM needs the memory. We assume that an administrator turns test copies off for it."),
 }
@@ -57,7 +57,7 @@ def explain_unstarted_copies(count: int, reason: Message) -> Narration:
 def explain_copy_boot(vm: str, node: str) -> Narration:
     return Narration(
         msg("The test copy of {vm} boots on {node}", vm=vm, node=node),
-        msg("The copy starts from the replica's latest recovery point, and uses this node's memory."),
+        msg("The copy starts from the replica's latest recovery point, and uses this server's memory."),
         _UNTESTED,
         _SOURCE,
         StepKind.TEST_COPY_BOOTING,

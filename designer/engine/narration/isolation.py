@@ -12,18 +12,20 @@ def explain_isolation(node: str, time_us: int) -> Narration:
     time = seconds_text(time_us / US_PER_S, 0)
     what = msg("{node} is isolated: it keeps its VMs for up to {time}", node=node, time=time)
     why = msg(
-        "From Windows Server 2016 on, the cluster waits for a node that may still be running, because most "
-        "network outages are transient."
+        "From Windows Server 2016 on, the cluster waits for a server that may still be running, because most network "
+        "outages are transient."
     )
-    otherwise = msg("Its VMs would go down at once, although the node might rejoin moments later.")
+    otherwise = msg("Its VMs would go down at once, although the server might rejoin moments later.")
     return Narration(what, why, otherwise, _SOURCE, StepKind.NODE_ISOLATED)
 
 
 def explain_isolated_pause(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} is paused on {node} (PausedCritical)", vm=vm, node=node),
-        msg("An isolated node cannot access cluster disks. With its files on an SMB share, the VM would keep running."),
-        msg("It would keep writing to a disk that another node may be about to mount."),
+        msg(
+            "An isolated server cannot access cluster disks. With its files on an SMB share, the VM would keep running."
+        ),
+        msg("It would keep writing to a disk that another server may be about to mount."),
         _SOURCE,
         StepKind.VM_PAUSED,
     )
@@ -33,7 +35,7 @@ def explain_resumption(vm: str, node: str, outage_us: int) -> Narration:
     time = seconds_text(outage_us / US_PER_S)
     return Narration(
         msg("{vm} continues on {node} after a pause of {time}", vm=vm, node=node, time=time),
-        msg("Its node rejoined within the resiliency period; the guest has kept its memory."),
+        msg("Its server rejoined within the resiliency period; the guest has kept its memory."),
         msg("The VM would fail and would have to boot again."),
         _SOURCE,
         StepKind.VM_CONTINUED,
@@ -56,8 +58,8 @@ def explain_node_given_up(node: str, vms: tuple[str, ...], *, has_quorum: bool) 
 def explain_abort(vm: str, node: str) -> Narration:
     return Narration(
         msg("The migration of {vm} is aborted: {node} is isolated", vm=vm, node=node),
-        msg("A node outside the cluster cannot take part in a migration; the VM stays paused on its current node."),
-        msg("With both nodes in the cluster, the migration would continue."),
+        msg("A server outside the cluster cannot take part in a migration; the VM stays paused on its current server."),
+        msg("With both servers in the cluster, the migration would continue."),
         "docs/model/migration.md, docs/model/timings.md; S7",
         StepKind.MOVE_ABORTED,
     )
@@ -67,7 +69,7 @@ def explain_quarantine(node: str, times: int, time_us: int) -> Narration:
     return Narration(
         msg("{node} is quarantined for {time}", node=node, time=duration_text(time_us)),
         _times_text(times),
-        msg("A flapping node would interrupt its VMs repeatedly."),
+        msg("A flapping server would interrupt its VMs repeatedly."),
         "docs/model/failover.md; S7",
         StepKind.NODE_QUARANTINED,
     )
@@ -86,7 +88,7 @@ def explain_quarantine_end(node: str, *, by_hand: bool) -> Narration:
     why = msg("The quarantine duration has elapsed.")
     if by_hand:
         what = msg("An administrator ends the quarantine of {node}", node=node)
-        why = msg("After Start-ClusterNode -ClearQuarantine, a node may join at once.")
+        why = msg("After Start-ClusterNode -ClearQuarantine, a server may join at once.")
     return Narration(
         what,
         why,

@@ -48,7 +48,7 @@ class LinkCost(NamedTuple):
 _UNUSED = LinkCost(msg("Nothing changes while the link is down"))
 _SLOWER = LinkCost(msg("Traffic over the link slows down"))
 _HEARTBEATS_LOST = LinkCost(
-    msg("The link is too poor for the nodes to stay in contact"), msg("Too many heartbeats are late or lost.")
+    msg("The link is too poor for the servers to stay in contact"), msg("Too many heartbeats are late or lost.")
 )
 _WITNESS_LOST = LinkCost(msg("The witness no longer answers in time over the link"))
 _WITNESS_SLOWER = LinkCost(

@@ -32,7 +32,7 @@ def explain_expected_silence(line: str, threshold: int, *, time_us: int, beats: 
             delay=delay,
             threshold=threshold,
         ),
-        msg("With less packet loss or a higher threshold, the nodes would stay connected."),
+        msg("With less packet loss or a higher threshold, the servers would stay connected."),
         "docs/model/quorum.md; S47; assumed",
         StepKind.HEARTBEAT_LOSS_EXPECTED,
     )
@@ -42,7 +42,7 @@ def explain_silence(line: str) -> Narration:
     return Narration(
         msg("Heartbeats over {line} no longer get through", line=line),
         msg("The number of consecutive lost or late heartbeats has reached the cluster's threshold."),
-        msg("A better link would keep the nodes of both sites connected."),
+        msg("A better link would keep the servers of both sites connected."),
         "docs/model/quorum.md; S47; assumed",
         StepKind.HEARTBEATS_LOST,
     )
@@ -57,7 +57,7 @@ def explain_late_heartbeats(line: str, rtt: Message, *, delay: Message, is_late:
         "A heartbeat counts as missed if its reply arrives after the next one is due; one is sent every {delay}.",
         delay=delay,
     )
-    otherwise = msg("With a longer heartbeat interval, the nodes would stay connected.")
+    otherwise = msg("With a longer heartbeat interval, the servers would stay connected.")
     return Narration(what, why, otherwise, "docs/model/quorum.md; S47; assumed", StepKind.HEARTBEATS_LOST)
 
 

@@ -41,8 +41,8 @@ def explain_evacuation(site: str, nodes: tuple[str, ...]) -> Narration:
             site=site,
             nodes=nodes,
         ),
-        msg("An evacuation pauses the nodes first, and then moves the volumes and VMs that can leave."),
-        msg("A VM could move to another node of the same site."),
+        msg("An evacuation pauses the servers first, and then moves the volumes and VMs that can leave."),
+        msg("A VM could move to another server of the same site."),
         f"{_MANUAL}; S60",
         StepKind.SITE_EVACUATED,
     )
@@ -51,8 +51,8 @@ def explain_evacuation(site: str, nodes: tuple[str, ...]) -> Narration:
 def explain_resume(nodes: tuple[str, ...]) -> Narration:
     return Narration(
         msg_n("{nodes} is resumed", "{nodes} are resumed", len(nodes), nodes=nodes),
-        msg("A resumed node accepts groups again, and takes back the drained VMs that can move."),
-        msg("A pause outlasts a restart, and no failover would use the node."),
+        msg("A resumed server accepts groups again, and takes back the drained VMs that can move."),
+        msg("A pause outlasts a restart, and no failover would use the server."),
         f"{_MANUAL}; S60, S151",
         StepKind.NODE_RESUMED,
     )
@@ -60,9 +60,9 @@ def explain_resume(nodes: tuple[str, ...]) -> Narration:
 
 def explain_shutdown_request(element: str, *, is_live: bool) -> Narration:
     if is_live:
-        why = msg("From Windows Server 2012 R2 on, a node live-migrates its VMs before it shuts down.")
+        why = msg("From Windows Server 2012 R2 on, a server live-migrates its VMs before it shuts down.")
     else:
-        why = msg("Before Windows Server 2012 R2, a node is assumed to save its VMs and move them.")
+        why = msg("Before Windows Server 2012 R2, a server is assumed to save its VMs and move them.")
     return Narration(
         msg("The shutdown of {element} begins", element=element),
         sentences(why, msg("A running VM that cannot leave is shut down.")),
@@ -75,7 +75,7 @@ def explain_shutdown_request(element: str, *, is_live: bool) -> Narration:
 def explain_node_off(node: str) -> Narration:
     return Narration(
         msg("{node} is switched off", node=node),
-        msg("A node that shuts down tells the others, so they do not treat it as a failure."),
+        msg("A server that shuts down tells the others, so they do not treat it as a failure."),
         msg("After a crash, the cluster would first have to detect the loss."),
         f"{_MANUAL}; S42",
         StepKind.SWITCHED_OFF,
@@ -85,7 +85,7 @@ def explain_node_off(node: str) -> Narration:
 def explain_failed_shutdown(node: str) -> Narration:
     return Narration(
         msg("{node} has failed before it could shut down", node=node),
-        msg("A node that has failed needs a repair before it can start."),
+        msg("A server that has failed needs a repair before it can start."),
         msg("It would have been switched off cleanly."),
         _MANUAL,
         StepKind.SHUTDOWN_FAILED,
@@ -95,7 +95,9 @@ def explain_failed_shutdown(node: str) -> Narration:
 def explain_array_off(array: str) -> Narration:
     return Narration(
         msg("{array} is switched off", array=array),
-        msg("An array is switched off after the nodes of its site. A VM without another copy cannot reach its disks."),
+        msg(
+            "An array is switched off after the servers of its site. A VM without another copy cannot reach its disks."
+        ),
         msg("The array would stay on."),
         f"{_MANUAL}; assumed",
         StepKind.SWITCHED_OFF,
@@ -115,8 +117,8 @@ def explain_site_off(site: str) -> Narration:
 def explain_site_on(site: str) -> Narration:
     return Narration(
         msg("{site} is switched on", site=site),
-        msg("Its network comes first, with any witness or mediator; then the arrays, and then the nodes."),
-        msg("A node that starts first would find neither its peers nor its disks."),
+        msg("Its network comes first, with any witness or mediator; then the arrays, and then the servers."),
+        msg("A server that starts first would find neither its peers nor its disks."),
         f"{_MANUAL}; assumed",
         StepKind.SWITCHED_ON,
     )
@@ -136,8 +138,8 @@ def explain_node_on(node: str, *, is_paused: bool) -> Narration:
     stays_paused = msg("It stays paused until it is resumed.") if is_paused else None
     return Narration(
         msg("{node} is switched on", node=node),
-        sentences(msg("A cluster node tries to join when it starts."), stays_paused),
-        msg("The node would stay off."),
+        sentences(msg("A cluster server tries to join when it starts."), stays_paused),
+        msg("The server would stay off."),
         _MANUAL,
         StepKind.SWITCHED_ON,
     )
@@ -180,7 +182,7 @@ def explain_stop_without_disks(vm: str) -> Narration:
 def explain_start_request(vm: str, node: str) -> Narration:
     return Narration(
         msg("An administrator starts {vm} on {node}", vm=vm, node=node),
-        msg("It starts where it last ran, or else on another node that can take it."),
+        msg("It starts where it last ran, or else on another server that can take it."),
         msg("It would stay off."),
         f"{_MANUAL}; S60",
         StepKind.VM_START_REQUESTED,
@@ -231,8 +233,8 @@ def explain_paused_hosts(vm: str, nodes: tuple[str, ...]) -> Narration:
         msg_n(
             "{vm} stays off: {nodes} is paused", "{vm} stays off: {nodes} are paused", len(nodes), vm=vm, nodes=nodes
         ),
-        msg("A paused node accepts no groups, and no other node can start this one."),
-        msg("It would start as soon as such a node is resumed."),
+        msg("A paused server accepts no groups, and no other server can start this one."),
+        msg("It would start as soon as such a server is resumed."),
         f"{_MANUAL}; S60",
         StepKind.VM_STAYS_OFF,
     )
@@ -241,8 +243,8 @@ def explain_paused_hosts(vm: str, nodes: tuple[str, ...]) -> Narration:
 def explain_host_off(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} stays off: {node} is shut down", vm=vm, node=node),
-        msg("No other node can run it."),
-        msg("It would start as soon as a node can take it."),
+        msg("No other server can run it."),
+        msg("It would start as soon as a server can take it."),
         _MANUAL,
         StepKind.VM_STAYS_OFF,
     )

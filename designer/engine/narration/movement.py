@@ -12,7 +12,7 @@ from designer.model.policy import MigrationTransport
 from designer.model.workload import VirtualMachine
 from designer.resilience.network.migration_path import MigrationPath
 
-_DRAIN_RULE = msg("A paused node accepts no new groups. A drain moves only running VMs that another node can take.")
+_DRAIN_RULE = msg("A paused server accepts no new groups. A drain moves only running VMs that another server can take.")
 
 
 def explain_state_check(vm: str, source: str, target: str) -> Narration:
@@ -23,7 +23,7 @@ def explain_state_check(vm: str, source: str, target: str) -> Narration:
             source=source,
             target=target,
         ),
-        msg("A move requires both nodes to be in the cluster and the target to be a possible owner."),
+        msg("A move requires both servers to be in the cluster and the target to be a possible owner."),
         msg("The cluster would refuse the request as invalid in this state."),
         "docs/model/migration.md; S9",
         StepKind.STATE_CHECKED,
@@ -33,7 +33,7 @@ def explain_state_check(vm: str, source: str, target: str) -> Narration:
 def explain_host_check(source: str, target: str, network: Message | str) -> Narration:
     return Narration(
         msg(
-            "Check: the CPUs of {source} and {target} are compatible, and {network} connects the nodes",
+            "Check: the CPUs of {source} and {target} are compatible, and {network} connects the servers",
             source=source,
             target=target,
             network=network,
@@ -68,7 +68,7 @@ def explain_setup(vm: str, source: str, target: str, memory_mib: int, *, way: Mi
     if passed:
         why = msg(
             "Memory is reserved before the transfer starts. {network} is the first network in the VM's preference "
-            "order that currently connects the nodes; skipped: {passed}.",
+            "order that currently connects the servers; skipped: {passed}.",
             network=network,
             passed=passed,
         )
@@ -211,19 +211,19 @@ def explain_cleanup(vm: str, source: str, *, heard: bool = True, is_vm: bool = T
     if not heard:
         what = msg("{source} is unreachable and cannot clean up after {vm}", source=source, vm=vm)
         if is_vm:
-            why = msg("The nodes cannot communicate; an orphaned configuration stays on the source until it is back.")
+            why = msg("The servers cannot communicate; an orphaned configuration stays on the source until it is back.")
             otherwise = msg("Its memory and configuration would be removed now.")
         else:
-            why = msg("The nodes cannot communicate.")
+            why = msg("The servers cannot communicate.")
             otherwise = msg("Its memory would be freed now.")
         return Narration(what, why, otherwise, "docs/model/migration.md; S10", StepKind.CLEAN_UP_SKIPPED)
     if is_vm:
         what = msg("{source} frees the memory and removes the configuration of {vm}", source=source, vm=vm)
-        why = msg("The VM runs on another node, so the source no longer needs them.")
+        why = msg("The VM runs on another server, so the source no longer needs them.")
         otherwise = msg("An orphaned configuration would stay on the source, which causes only a warning.")
     else:
         what = msg("{source} frees the memory of {vm}", source=source, vm=vm)
-        why = msg("The service runs on another node now.")
+        why = msg("The service runs on another server now.")
         otherwise = msg("The memory would not be available to other groups.")
     return Narration(what, why, otherwise, "docs/model/migration.md; S10", StepKind.CLEANED_UP)
 
@@ -257,10 +257,10 @@ def explain_unreachable(vm: str, source: str, target: str, *, is_vm: bool = True
             "{source} and {target} cannot communicate: the move of {vm} waits", source=source, target=target, vm=vm
         ),
         msg(
-            "This step needs both nodes; regroup decides which stays in the cluster, and the group stays on its "
-            "current node."
+            "This step needs both servers; regroup decides which stays in the cluster, and the group stays on its "
+            "current server."
         ),
-        msg("Both nodes could claim the group, and {vm} would run twice (split brain).", vm=vm),
+        msg("Both servers could claim the group, and {vm} would run twice (split brain).", vm=vm),
         "docs/model/migration.md, docs/model/quorum.md; S12, S42",
         StepKind.MOVE_AWAITS_NODES,
     )
@@ -291,11 +291,11 @@ def explain_refusal(vm: str, reason: Message, *, is_vm: bool = True) -> Narratio
 def explain_queued(vm: str, limit: int) -> Narration:
     what = msg("The migration of {vm} waits for its turn", vm=vm)
     why = msg_n(
-        "A node takes part in {n} live migration at a time.",
-        "A node takes part in {n} live migrations at a time.",
+        "A server takes part in {n} live migration at a time.",
+        "A server takes part in {n} live migrations at a time.",
         limit,
     )
-    otherwise = msg("The migrations would share the node's bandwidth.")
+    otherwise = msg("The migrations would share the server's bandwidth.")
     return Narration(what, why, otherwise, "docs/model/migration.md; S71", StepKind.MOVE_QUEUED)
 
 
@@ -323,7 +323,7 @@ def explain_not_moved_along(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} stays on {node}: it is not clustered", vm=vm, node=node),
         msg("The cluster moves only its own groups; this VM must be moved or shut down manually."),
-        msg("It would go down when the node is restarted."),
+        msg("It would go down when the server is restarted."),
         "docs/model/migration.md; S60",
         StepKind.VM_LEFT_BEHIND,
     )
@@ -331,9 +331,9 @@ def explain_not_moved_along(vm: str, node: str) -> Narration:
 
 def explain_all_home() -> Narration:
     return Narration(
-        msg("Failback: no running VM is away from its home node"),
-        msg("A VM's home node is its first preferred owner, or the node it is placed on in the design."),
-        msg("A VM running elsewhere would be moved to its home node."),
+        msg("Failback: no running VM is away from its home server"),
+        msg("A VM's home server is its first preferred owner, or the server it is placed on in the design."),
+        msg("A VM running elsewhere would be moved to its home server."),
         "docs/model/failover.md; S6",
         StepKind.NOTHING_TO_FAIL_BACK,
     )
@@ -390,13 +390,13 @@ def explain_failed_move(
 ) -> Narration:
     """Explain a failed migration that took the VM down; ``condition`` is the state it left the VM in."""
     if not is_vm:
-        why = msg("The service is down; it starts on the node where the group comes online.")
+        why = msg("The service is down; it starts on the server where the group comes online.")
         otherwise = msg("The service would have come online on the target.")
     elif condition is VmCondition.SAVED:
-        why = msg("Its state is saved on its disk and is restored on the node where the group comes online.")
+        why = msg("Its state is saved on its disk and is restored on the server where the group comes online.")
         otherwise = msg("The VM would resume on the target.")
     elif condition is VmCondition.OFF:
-        why = msg("The guest was shut down; it boots on the node where the group comes online.")
+        why = msg("The guest was shut down; it boots on the server where the group comes online.")
         otherwise = msg("The VM would boot on the target.")
     else:
         why = msg("The memory state is lost at this point, so the guest must boot again.")
@@ -444,7 +444,7 @@ def explain_not_a_vm(role: VirtualMachine, *, is_live: bool) -> Narration:
         )
     return Narration(
         text,
-        msg("A planned move stops the service and starts it on the other node; its clients reconnect."),
+        msg("A planned move stops the service and starts it on the other server; its clients reconnect."),
         msg("The cluster would report an error and change nothing."),
         "docs/model/roles.md; S9",
         StepKind.MOVE_REFUSED,

@@ -12,7 +12,9 @@ _REPAIR_SOURCE = "S100; assumed"
 def explain_left_behind(pool: str, nodes: tuple[str, ...], source: str) -> Narration:
     return Narration(
         msg("{pool} continues without the drives of {nodes}", pool=pool, nodes=nodes),
-        msg("The remaining nodes have pool quorum and a current copy of all data. The absent copies now miss writes."),
+        msg(
+            "The remaining servers have pool quorum and a current copy of all data. The absent copies now miss writes."
+        ),
         msg("Without pool quorum or a complete copy, all volumes would go offline."),
         source,
         StepKind.POOL_DEGRADED,
@@ -23,7 +25,8 @@ def explain_maintenance_mode(pool: str, node: str) -> Narration:
     return Narration(
         msg("The drives of {node} enter maintenance mode", node=node),
         msg(
-            "They take no writes, so {pool} has fewer current copies until the node is resumed and they are repaired.",
+            "They take no writes, so {pool} has fewer current copies until the server is resumed and they are "
+            "repaired.",
             pool=pool,
         ),
         msg("Before Windows Server 2022, the drives stay in use until an administrator sets that mode."),
@@ -71,7 +74,7 @@ def explain_repair_start(pool: StoragePool, node: str, *, of_drive: bool, volume
             size=size,
             time=time,
         )
-        why = msg("Only the writes that the node has missed are copied, while the volumes stay online.")
+        why = msg("Only the writes that the server has missed are copied, while the volumes stay online.")
     return Narration(
         text,
         why,
@@ -114,8 +117,8 @@ def explain_no_room(pool: StoragePool, node: str) -> Narration:
 def explain_drain_refused(node: str, pool: str, health: str) -> Narration:
     return Narration(
         msg("{node} is not drained: the volumes of {pool} are {health}", node=node, pool=pool, health=health),
-        msg("The cluster pauses a node only while every volume of its pool is healthy."),
-        msg("The node could take the only current copy of some data offline."),
+        msg("The cluster pauses a server only while every volume of its pool is healthy."),
+        msg("The server could take the only current copy of some data offline."),
         "docs/storage/s2d-campus.md; S151",
         StepKind.DRAIN_REFUSED,
     )

@@ -24,8 +24,8 @@ def explain_forced_quorum(node: str) -> Narration:
     return Narration(
         msg("An administrator forces the cluster to start on {node}", node=node),
         msg(
-            "Forcing quorum is safe only if no other node runs the VMs. The other nodes must be started with prevent "
-            "quorum."
+            "Forcing quorum is safe only if no other server runs the VMs. The other servers must be started with "
+            "prevent quorum."
         ),
         msg("The cluster would not start without a majority of votes."),
         "docs/model/quorum.md; S42, S60",
@@ -36,8 +36,8 @@ def explain_forced_quorum(node: str) -> Narration:
 def explain_prevent_quorum(node: str) -> Narration:
     return Narration(
         msg("{node} starts, but may not form a cluster of its own", node=node),
-        msg("With prevent quorum, a node joins a running cluster or waits for one, even if it has a majority."),
-        msg("If quorum was forced in another partition, nodes with a majority would form a second cluster."),
+        msg("With prevent quorum, a server joins a running cluster or waits for one, even if it has a majority."),
+        msg("If quorum was forced in another partition, servers with a majority would form a second cluster."),
         "docs/model/quorum.md; S42, S45",
         StepKind.QUORUM_PREVENTED,
     )
@@ -46,7 +46,7 @@ def explain_prevent_quorum(node: str) -> Narration:
 def explain_missed_heartbeats(time_us: int, *, has_nodes: bool) -> Narration:
     text = msg("Heartbeats are missed; the heartbeat threshold is {time}", time=seconds_text(time_us / US_PER_S))
     return Narration(
-        text if has_nodes else msg("The heartbeats of all nodes have stopped"),
+        text if has_nodes else msg("The heartbeats of all servers have stopped"),
         msg("The timeout is delay times threshold, so a single lost packet causes no failover."),
         msg("Every transient network error would cause a failover."),
         "docs/model/quorum.md; S47",
@@ -70,9 +70,9 @@ def explain_regroup(design: Design, count: Quorum, *, has_nodes: bool) -> Narrat
             total=count.total,
         )
     elif has_nodes:
-        what = msg("No node can regroup, because every node that runs is quarantined")
+        what = msg("No server can regroup, because every server that runs is quarantined")
     else:
-        what = msg("No node is left to regroup")
+        what = msg("No server is left to regroup")
     why = msg("Only a strict majority of the votes keeps quorum, so two halves can never both continue.")
     otherwise = msg("Both sides would run the same VMs on diverging copies.")
     return Narration(what, why, otherwise, "docs/model/quorum.md; S42, S43", StepKind.REGROUP, count)
@@ -98,7 +98,7 @@ def explain_quorum_loss(design: Design, count: Quorum) -> Narration:
     return Narration(
         msg("No partition has quorum"),
         sentences(why, tie_break_text(design, count), msg("Losing quorum stops the Cluster service (event 1177).")),
-        msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
+        msg("Servers that cannot communicate could each run the same VMs (split brain)."),
         "docs/model/quorum.md, docs/model/failures.md; S42",
         StepKind.QUORUM_LOST,
         count,
@@ -118,7 +118,7 @@ def explain_manual_start(vm: str) -> Narration:
 def explain_service_stop(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} goes down: {node} has no quorum", vm=vm, node=node),
-        msg("No role may run outside the partition with quorum, because another node may start it."),
+        msg("No role may run outside the partition with quorum, because another server may start it."),
         msg("{vm} could run on both sides, on diverging copies (split brain).", vm=vm),
         "docs/model/quorum.md, docs/model/failures.md",
         StepKind.VM_DOWN,
@@ -140,31 +140,34 @@ def explain_manual_intervention() -> Narration:
 
 def explain_intervention_on_site() -> Narration:
     """Explain what a cluster at a single site needs after it has lost quorum."""
-    return _explain_halt(msg("Manual intervention required: repair the nodes, or force quorum on those that are left"))
+    return _explain_halt(
+        msg("Manual intervention required: repair the servers, or force quorum on those that are left")
+    )
 
 
 def explain_no_node() -> Narration:
-    return _explain_halt(msg("No node of the cluster is running"))
+    return _explain_halt(msg("No server of the cluster is running"))
 
 
 def explain_only_quarantined(nodes: tuple[str, ...]) -> Narration:
     return _explain_halt(
         msg(
-            "Manual intervention required: repair the other nodes, or clear the quarantine of {nodes} and force quorum",
+            "Manual intervention required: repair the other servers, or clear the quarantine of {nodes} and force "
+            "quorum",
             nodes=nodes,
         )
     )
 
 
 def explain_wait_for_switch() -> Narration:
-    return _explain_halt(msg("No node has a network"), "docs/model/failures.md#switches-and-routes")
+    return _explain_halt(msg("No server has a network"), "docs/model/failures.md#switches-and-routes")
 
 
 def _explain_halt(text: Message, source: str = "docs/model/quorum.md, docs/model/failures.md; S42") -> Narration:
     return Narration(
         text,
         msg("Without quorum, the cluster starts nothing."),
-        msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
+        msg("Servers that cannot communicate could each run the same VMs (split brain)."),
         source,
         StepKind.ADMINISTRATOR_NEEDED,
     )
@@ -181,7 +184,7 @@ def explain_survivors_without_data() -> Narration:
 
 
 def explain_race(site: str, *, begins: bool) -> Narration:
-    text = msg("From now on, the nodes of {site} win a race for the witness", site=site)
+    text = msg("From now on, the servers of {site} win a race for the witness", site=site)
     if not begins:
         text = msg("A race for the witness has its default winner again")
     return Narration(
@@ -220,7 +223,7 @@ def explain_arbitration(design: Design, count: Quorum, *, is_scripted: bool) -> 
         )
     else:
         text = msg("{node} locks the witness", node=design.name_of(winner) if winner else "–")
-        why = msg("The node votes alone are not a majority; the witness vote goes to the partition that locks it.")
+        why = msg("The server votes alone are not a majority; the witness vote goes to the partition that locks it.")
         otherwise = msg("No partition would have a majority, and the cluster would stop.")
     return Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42", StepKind.WITNESS_LOCKED)
 
@@ -246,7 +249,7 @@ def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool, w
     return Narration(
         msg("Quorum regained by {nodes}", nodes=nodes) if was_lost else msg("Quorum retained by {nodes}", nodes=nodes),
         why if is_forced else sentences(why, tie_break_text(design, count)),
-        msg("Without a majority every node would stop, and an administrator would have to force quorum."),
+        msg("Without a majority every server would stop, and an administrator would have to force quorum."),
         "docs/model/quorum.md; S42, S43",
         StepKind.QUORUM_RETAINED,
         count,

@@ -11,11 +11,11 @@ def explain_redirection(vm: str, node: str, carrier: str) -> Narration:
     return Narration(
         msg("{vm} keeps running with redirected access: its disk I/O goes through {carrier}", vm=vm, carrier=carrier),
         msg(
-            "{node} has no path to the Cluster Shared Volume. It redirects I/O over the cluster network to a node "
+            "{node} has no path to the Cluster Shared Volume. It redirects I/O over the cluster network to a server "
             "that has one, which is slower.",
             node=node,
         ),
-        msg("A non-CSV disk would fail, and its VM would be restarted on another node."),
+        msg("A non-CSV disk would fail, and its VM would be restarted on another server."),
         _SOURCE,
         StepKind.IO_REDIRECTED,
     )
@@ -25,10 +25,10 @@ def explain_other_carrier(vm: str, carrier: str) -> Narration:
     return Narration(
         msg("The disk I/O of {vm} now goes through {carrier}", vm=vm, carrier=carrier),
         msg(
-            "The previous node can no longer serve the redirected I/O. I/O is queued until another node owns the "
+            "The previous server can no longer serve the redirected I/O. I/O is queued until another server owns the "
             "volume."
         ),
-        msg("Without another node that reaches the volume the disk would fail, and the VM with it."),
+        msg("Without another server that reaches the volume the disk would fail, and the VM with it."),
         _SOURCE,
         StepKind.REDIRECTION_CHANGED,
     )

@@ -56,8 +56,8 @@ TO_STANDBY = Direction(
     cannot_receive=msg("the standby site cannot receive the replicas"),
     misfits={
         Misfit.MEMORY: msg("the standby site has no memory for them"),
-        Misfit.PROCESSORS: msg("the standby nodes have too few logical processors"),
-        Misfit.VERSION: msg("the standby nodes do not accept the VM configuration version"),
+        Misfit.PROCESSORS: msg("the standby servers have too few logical processors"),
+        Misfit.VERSION: msg("the standby servers do not accept the VM configuration version"),
     },
 )
 TO_PRIMARY = Direction(
@@ -67,8 +67,8 @@ TO_PRIMARY = Direction(
     cannot_receive=msg("the primary site cannot receive the replicas"),
     misfits={
         Misfit.MEMORY: msg("the primary site has no memory for them"),
-        Misfit.PROCESSORS: msg("the primary nodes have too few logical processors"),
-        Misfit.VERSION: msg("the primary nodes do not accept the VM configuration version"),
+        Misfit.PROCESSORS: msg("the primary servers have too few logical processors"),
+        Misfit.VERSION: msg("the primary servers do not accept the VM configuration version"),
     },
 )
 
@@ -360,7 +360,7 @@ def explain_misfit(misfit: Misfit, count: int, site: str, direction: Direction) 
             site=site,
         ),
         msg("VMs start in order of priority until the memory is used up."),
-        msg("The nodes would be overcommitted."),
+        msg("The servers would be overcommitted."),
         "assumed",
         StepKind.VM_STAYS_OFF,
     )
@@ -478,7 +478,7 @@ def explain_reversal(vm: str, direction: Direction) -> Narration:
 def explain_host_unusable(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} cannot start on {node}", vm=vm, node=node),
-        msg("The node is down or paused, or lacks storage or memory."),
+        msg("The server is down or paused, or lacks storage or memory."),
         msg("It would boot there."),
         "assumed",
         StepKind.RESTART_ABORTED,

@@ -11,7 +11,7 @@ _RULE = "docs/model/failover.md; S5, S6, S8"
 
 def explain_resource_retry(resource: str, vm: str, node: str) -> Narration:
     what = msg("{resource} of {vm} is retried on {node}", resource=resource, vm=vm, node=node)
-    why = msg("The cluster retries on the same node first, then on another node of the same array.")
+    why = msg("The cluster retries on the same server first, then on another server of the same array.")
     otherwise = msg("A transient fault would cause a failover.")
     source = "docs/model/failover.md, docs/model/failures.md; S5"
     return Narration(what, why, otherwise, source, StepKind.RESOURCE_RETRIED)
@@ -58,7 +58,7 @@ def explain_group_failover(resource: str, vm: str, node: str, *, is_vm: bool = T
         )
     else:
         why = msg("Dependents go offline first, then providers; a running service is stopped.")
-    otherwise = msg("The resource would be restarted endlessly on a node that cannot bring it online.")
+    otherwise = msg("The resource would be restarted endlessly on a server that cannot bring it online.")
     return Narration(what, why, otherwise, _RULE, StepKind.RESTARTS_EXHAUSTED)
 
 
@@ -66,7 +66,7 @@ def explain_aborted_restart(vm: str, node: str) -> Narration:
     return Narration(
         msg("The restart of {vm} on {node} is aborted", vm=vm, node=node),
         msg("A restart needs a cluster member that accepts groups and can use a copy of the disks."),
-        msg("The group would wait for a node that cannot bring it online."),
+        msg("The group would wait for a server that cannot bring it online."),
         "docs/model/failures.md",
         StepKind.RESTART_ABORTED,
     )

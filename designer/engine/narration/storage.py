@@ -40,7 +40,7 @@ class VolumeWording:
     transitions = TRANSITIONS
     manual_page = ""
     """If set, transitions cite this page and the product's sources instead of the decision table."""
-    check_why = msg("The target node needs a path to a writable copy of each disk.")
+    check_why = msg("The target server needs a path to a writable copy of each disk.")
     check_source = "docs/model/migration.md; assumed"
     promotion_why = msg("This is a storage failover by hand. Replication is reversed when the other site is reachable.")
     disconnected = msg("The arrays have no connectivity to each other.")
@@ -101,7 +101,7 @@ class ReplicaWording(VolumeWording):
         "in sync to change sites."
     )
     check_source = "docs/storage/storage-replica.md; S56, S68"
-    disconnected = msg("The nodes cannot replicate between the sites.")
+    disconnected = msg("The servers cannot replicate between the sites.")
 
     def explain_resume(self, design: Design, lun: LunPair) -> Narration:
         return explain_replica_resume(lun.name)
@@ -109,7 +109,9 @@ class ReplicaWording(VolumeWording):
 
 class ActiveActiveWording(VolumeWording):
     manual_page = "docs/storage/active-active.md"
-    check_why = msg("The volume is active on both arrays, so the target node only needs access to one that serves it.")
+    check_why = msg(
+        "The volume is active on both arrays, so the target server only needs access to one that serves it."
+    )
     check_source = manual_page
     promotion_why = msg(
         "This overrides the arbitration, so the administrator must be sure that the other array serves no host."
@@ -122,7 +124,7 @@ class ActiveActiveWording(VolumeWording):
 
 
 class PoolWording(VolumeWording):
-    check_why = msg("Every node uses the same pool, so only memory is copied.")
+    check_why = msg("Every server uses the same pool, so only memory is copied.")
     check_source = "S87"
 
 

@@ -57,8 +57,8 @@ TRANSITIONS = {
     PairTrigger.TAKE_OVER_BESIDE: Narration(
         msg("{pair}: {target} is made writable while hosts could still write to {source}"),
         msg(
-            "Nodes that drop out of the cluster can write for seconds after the link fails; such writes exist "
-            "only there."
+            "Servers that drop out of the cluster can write for seconds after the link fails; such writes exist only "
+            "there."
         ),
         msg(
             "The VM would stay down until the link is restored. The trade-off is a split pair: one side's writes "
@@ -159,7 +159,9 @@ R1_R2_TRANSITIONS = TRANSITIONS | {
 REPLICA_TRANSITIONS = TRANSITIONS | {
     PairTrigger.SEPARATE: Narration(
         msg("{pair}: Storage Replica stops replicating from {source} to {target}"),
-        msg("The nodes replicate over SMB. That needs a node with storage at each site, and the links between them."),
+        msg(
+            "The servers replicate over SMB. That needs a server with storage at each site, and the links between them."
+        ),
         msg("Writes would reach both sites."),
         "docs/model/links.md; S56",
         StepKind.REPLICATION_STOPPED,

@@ -11,7 +11,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.resilience.failover.protected_network import is_protected
 
 _SOURCE = "docs/model/failures.md#a-node-that-no-client-reaches; S620"
-_STAYS_UNREACHABLE = msg("It would stay unreachable on this node.")
+_STAYS_UNREACHABLE = msg("It would stay unreachable on this server.")
 
 
 def explain_disconnected(plan: Plan, vm: VmState) -> Narration:
@@ -48,7 +48,7 @@ def explain_protection(vm: str, target: str) -> Narration:
 def explain_reconnected(vm: str, outage_us: int) -> Narration:
     return Narration(
         msg("{vm} is reachable again after {time}", vm=vm, time=duration_text(outage_us)),
-        msg("Its node has a link to the clients again."),
+        msg("Its server has a link to the clients again."),
         _STAYS_UNREACHABLE,
         _SOURCE,
         StepKind.VM_RECONNECTED,

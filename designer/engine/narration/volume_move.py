@@ -48,7 +48,7 @@ def explain_io_resumption(volumes: tuple[str, ...]) -> Narration:
 def explain_new_owner(volume: str, node: str) -> Narration:
     return Narration(
         msg("{node} now owns {volume}", node=node, volume=volume),
-        msg("The owner coordinates the volume's metadata and serves nodes that use redirected access."),
+        msg("The owner coordinates the volume's metadata and serves servers that use redirected access."),
         msg("The volume would stay with its current owner."),
         _SOURCE,
         StepKind.VOLUME_OWNER_CHANGED,

@@ -148,7 +148,7 @@ def _why_without_host(context: EventContext, vm_id: str) -> Message:
     if paused := paused_hosts(context, case, vm_id):
         return msg("{node} is paused", node=plan.name(paused[0]))
     ways = [way for way in failover_options(context, case, vm_id) if way.effort < FailoverKind.MANUAL_SWAP]
-    return msg("no node has room for it") if ways else msg("no node can use its disks")
+    return msg("no server has room for it") if ways else msg("no server can use its disks")
 
 
 def _host_for(context: EventContext, vm_id: str) -> str | None:

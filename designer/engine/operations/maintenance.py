@@ -100,10 +100,10 @@ def why_not_evacuated(context: EventContext, site_id: str) -> Message | None:
     others = [node_id for node_id in plan.nodes if node_id not in own]
     if not any(is_up(state, node_id) for node_id in own):
         missing = silence(plan, state, own) or quarantine_obstacle(plan.design, state, own)
-        return missing or msg("none of its nodes is a cluster member")
+        return missing or msg("none of its servers is a cluster member")
     if not any(is_open(state, node_id) for node_id in others):
         missing = silence(plan, state, others) or quarantine_obstacle(plan.design, state, others)
-        return missing or msg("no node at another site accepts groups")
+        return missing or msg("no server at another site accepts groups")
     return _pool_refusal(context, own)
 
 
@@ -200,7 +200,7 @@ def why_not_resumed(context: EventContext, element_id: str) -> Message | None:
     node_ids = nodes_of(context.plan, element_id)
     paused = [node for node in map(context.state.node, node_ids) if node.paused]
     if not paused:
-        return msg("it is not paused") if element_id in context.plan.nodes else msg("none of its nodes is paused")
+        return msg("it is not paused") if element_id in context.plan.nodes else msg("none of its servers is paused")
     if _resumable(context, element_id):
         return None
     stopping = msg("{node} is shutting down", node=context.plan.name(paused[0].id))
@@ -229,7 +229,7 @@ def resume(context: EventContext, element_id: str) -> None:
     narration = explain_resume(tuple(map(plan.name, node_ids)))
     context.record(narration, phase=Phase.PRE_CHECK, subject=element_id, before="paused", after="up")
     for move in context.with_same_cause(needless):
-        cancel_waiting(context, move, msg("its node has been resumed"))
+        cancel_waiting(context, move, msg("its server has been resumed"))
     if element_id not in plan.nodes:
         fail_volumes_back(context, element_id)
     context.reevaluate()

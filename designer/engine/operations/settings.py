@@ -54,7 +54,7 @@ def why_witness_stays(context: EventContext, target: str) -> Message | None:
     down = replace(context.down, temporary_share=frozenset(_share_sites(plan, target)))
     if any(reaches_witness(plan.design, down, plan.nodes[node_id]) for node_id in context.state.quorum.active_members):
         return None
-    return msg("no node reaches that witness")
+    return msg("no server reaches that witness")
 
 
 def move_witness(context: EventContext, target: str) -> None:

@@ -427,7 +427,7 @@ def _is_down(vm: VmState) -> bool:
 def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:
     """Start both clusters. The standby knows the replicas as VMs that are held off."""
     if not (clusters.primary.nodes and clusters.standby.nodes):
-        reason = msg("{product} needs a node at each of the two sites.", product=clusters.settings.title)
+        reason = msg("{product} needs a server at each of the two sites.", product=clusters.settings.title)
         raise SimulationRefused("run-without-nodes", reason)
     _, alone = compile_design(clusters.standby)
     own, own_groups = {vm.id: vm for vm in alone.vms}, {group.vm: group for group in alone.groups}

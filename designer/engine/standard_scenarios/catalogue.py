@@ -111,5 +111,5 @@ def _offers(design: Design, names: Iterable[str], wanted: Mapping[str, str]) -> 
 
 def _offer(design: Design, name: str, wanted: Mapping[str, str]) -> Offer:
     if not design.nodes:
-        raise not_applicable(msg("The design {design} has no node.", design=design.label))
+        raise not_applicable(msg("The design {design} has no server.", design=design.label))
     return _MAKERS[name](design, wanted)

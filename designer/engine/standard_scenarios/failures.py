@@ -29,7 +29,7 @@ def node_loss(design: Design, wanted: Mapping[str, str]) -> Offer:
     """Offer the failure of a node, by default of the one with the most VMs."""
     busiest = max(design.nodes, key=lambda node: len(design.vms_on(node.id)))
     node = choose(ScenarioParameter.NODE, node_names(design), wanted, busiest.id)
-    return Offer(msg("A node"), failure(f"node:{node.value}"), (node,))
+    return Offer(msg("A server"), failure(f"node:{node.value}"), (node,))
 
 
 def site_loss(role: SiteRole, design: Design, _wanted: Mapping[str, str]) -> Offer:

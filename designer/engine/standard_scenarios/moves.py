@@ -40,7 +40,7 @@ def drain(design: Design, wanted: Mapping[str, str]) -> Offer:
     """Offer the drain of a node, by default of the one that runs the first VM."""
     _require_second_node(design)
     node = choose(ScenarioParameter.NODE, node_names(design), wanted, design.vms[0].node if design.vms else None)
-    return _move(msg("Drain a node"), Action(kind=ActionKind.DRAIN, target=node.value), node)
+    return _move(msg("Drain a server"), Action(kind=ActionKind.DRAIN, target=node.value), node)
 
 
 def volume_move(design: Design, wanted: Mapping[str, str]) -> Offer:
@@ -62,7 +62,7 @@ def move_name(kind: ActionKind) -> Message:
 
 def _require_second_node(design: Design) -> None:
     if all(len(cluster.nodes) < 2 for cluster in each_cluster(design)):
-        raise not_applicable(msg("The design {design} has no cluster with a second node.", design=design.label))
+        raise not_applicable(msg("The design {design} has no cluster with a second server.", design=design.label))
 
 
 def _move(title: Message, move: Action, *choices: ParameterChoice) -> Offer:

@@ -137,12 +137,14 @@ def _recovery_title(design: Design, *, is_manual: bool) -> Message:
 def _title_with_locations(design: Design, timeline: Timeline, status: RunStatus, running: Message) -> Message:
     """Add to the title ``running`` where the VMs are: on their original nodes, all at one site, or elsewhere."""
     if not status.away:
-        return msg("{running} on their original nodes", running=running)
+        return msg("{running} on their original servers", running=running)
     sites_before = {design.node(vm.node).site for vm in timeline.start.vms}
     sites_after = {design.node(vm.node).site for vm in timeline.end.vms}
     if len(sites_after) == 1 and sites_after != sites_before:
         return msg("{running} at {site}", running=running, site=design.name_of(sites_after.pop()))
-    return msg_n("{running}, {n} on another node", "{running}, {n} on other nodes", len(status.away), running=running)
+    return msg_n(
+        "{running}, {n} on another server", "{running}, {n} on other servers", len(status.away), running=running
+    )
 
 
 def _left_down(timeline: Timeline) -> list[VmState]:

@@ -15,15 +15,15 @@ WHY_WAITING: dict[Waiting, Message] = {
     Waiting.MEMORY: LACKS[Misfit.MEMORY],
     Waiting.PROCESSORS: LACKS[Misfit.PROCESSORS],
     Waiting.VERSION: LACKS[Misfit.VERSION],
-    Waiting.STORAGE: msg("No node that could take over reaches a usable copy of the disks."),
+    Waiting.STORAGE: msg("No server that could take over reaches a usable copy of the disks."),
     Waiting.OWNERS: msg("No possible owner is a cluster member."),
     Waiting.PERSON: msg("An administrator must decide whether to use the other copy of the disks."),
     Waiting.COPY: msg("The newest changes must first be copied to the disks at their site."),
     Waiting.THRESHOLD: msg("The failover threshold has been reached, so a manual start is needed."),
-    Waiting.ENABLER: msg("No node that could take over runs the Cluster Enabler service."),
+    Waiting.ENABLER: msg("No server that could take over runs the Cluster Enabler service."),
     Waiting.RESTARTS: msg("A failed resource has used up its restarts."),
     Waiting.START: msg("The settings require a manual start."),
-    Waiting.PAUSED: msg("The nodes that could take over are paused or shutting down."),
+    Waiting.PAUSED: msg("The servers that could take over are paused or shutting down."),
 }
 
 

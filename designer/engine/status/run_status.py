@@ -139,7 +139,9 @@ def _stopped_text(design: Design, vm_ids: tuple[str, ...]) -> Message:
 
 
 def _away_text(design: Design, vm_ids: tuple[str, ...]) -> Message:
-    return msg_n("{who} runs on another node.", "{who} run on other nodes.", len(vm_ids), who=vms_text(design, vm_ids))
+    return msg_n(
+        "{who} runs on another server.", "{who} run on other servers.", len(vm_ids), who=vms_text(design, vm_ids)
+    )
 
 
 def _blackout_text(design: Design, vm_ids: list[str]) -> Message:

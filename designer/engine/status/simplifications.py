@@ -31,12 +31,12 @@ def simplification_texts(design: Design, timeline: Timeline) -> Iterator[Message
         )
     if any(_quarantines_running_vms(design, step) for step in timeline.steps):
         yield msg(
-            "The VMs of a quarantined node are assumed to restart. If the node returns within the resiliency period, "
-            "Windows may drain it instead."
+            "The VMs of a quarantined server are assumed to restart. If the server returns within the resiliency "
+            "period, Windows may drain it instead."
         )
     if any(_stops_vm_with_its_node(design, step) for step in timeline.steps):
         yield msg(
-            "VMs that cannot leave a node are assumed to shut down with it, and to boot later. By default, Windows "
+            "VMs that cannot leave a server are assumed to shut down with it, and to boot later. By default, Windows "
             "saves and restores them."
         )
 

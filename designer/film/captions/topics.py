@@ -118,14 +118,16 @@ AT_ONCE = frozenset(
 """Harm is narrated at its instant. The other topics are gathered until an action begins or a part goes down."""
 
 RULES: dict[Topic, Message] = {
-    Topic.NODE_PAUSED: msg("Windows calls such a node paused. It keeps its vote, but accepts no VMs or other roles."),
-    Topic.NODE_RESUMED: msg("A resumed node accepts VMs again, and takes back the drained ones that can move."),
+    Topic.NODE_PAUSED: msg("Windows calls such a server paused. It keeps its vote, but accepts no VMs or other roles."),
+    Topic.NODE_RESUMED: msg("A resumed server accepts VMs again, and takes back the drained ones that can move."),
     Topic.HEARTBEATS_MISSED: msg(
-        "Nodes exchange heartbeats. A node counts as lost only when several in a row are missing."
+        "Servers exchange heartbeats. A server counts as lost only when several in a row are missing."
     ),
-    Topic.HEARTBEATS_BACK: msg("A node stays in the cluster if its heartbeats return before the threshold is reached."),
-    Topic.NODES_AWAITED: msg("A lost node gets time to return, so that a short interruption restarts nothing."),
-    Topic.QUARANTINED: msg("A node that drops out repeatedly is kept out for a while."),
+    Topic.HEARTBEATS_BACK: msg(
+        "A server stays in the cluster if its heartbeats return before the threshold is reached."
+    ),
+    Topic.NODES_AWAITED: msg("A lost server gets time to return, so that a short interruption restarts nothing."),
+    Topic.QUARANTINED: msg("A server that drops out repeatedly is kept out for a while."),
     Topic.POOL_OFFLINE: msg(
         "A storage pool goes offline without a majority of its drives, or without a running cluster."
     ),
@@ -141,25 +143,25 @@ RULES: dict[Topic, Message] = {
     Topic.SPLIT: msg("The pair is split. Copies that are written separately cannot be merged later."),
     Topic.DATA_LOST: msg("Changes that were not replicated are gone once the other copy takes over."),
     Topic.VOLUME_SWITCH: msg("A replicated volume goes offline briefly when it changes sides."),
-    Topic.VOLUME_OWNER: msg("The owner node of a Cluster Shared Volume only coordinates the access to it."),
-    Topic.DIRECT: msg("Access to the Cluster Shared Volume is no longer redirected through another node."),
+    Topic.VOLUME_OWNER: msg("The owner server of a Cluster Shared Volume only coordinates the access to it."),
+    Topic.DIRECT: msg("Access to the Cluster Shared Volume is no longer redirected through another server."),
     Topic.RESYNC_REQUESTED: msg("Replication is resumed, and a resynchronization brings the other copy up to date."),
     Topic.COPIES_CURRENT: msg("A copy protects the data only once its resynchronization is complete."),
     Topic.COPYING: msg("A copy protects the data only once its resynchronization is complete."),
     Topic.POOL_REPAIRED: msg("Storage Spaces Direct repairs its pool in the background."),
 }
 RULES_FOR_VMS: dict[Topic, Message] = {
-    Topic.DOWN_WITH_NODE: msg("For a VM, the loss of its node is like a power cut: what was in memory is gone."),
-    Topic.TURNED_OFF: msg("A node without quorum must stop its VMs, so that none runs twice (split brain)."),
+    Topic.DOWN_WITH_NODE: msg("For a VM, the loss of its server is like a power cut: what was in memory is gone."),
+    Topic.TURNED_OFF: msg("A server without quorum must stop its VMs, so that none runs twice (split brain)."),
     Topic.SHUT_DOWN_FOR_FAILOVER: msg(
         "Memory is not replicated, so a VM cannot move to the other cluster while it runs."
     ),
     Topic.SAVED: msg("When memory is short, the cluster saves the state of VMs with a lower priority."),
     Topic.FROZEN: msg("A VM that cannot reach its disks waits for them, and continues if they return in time."),
     Topic.PAUSED_IN_ISOLATION: msg(
-        "A node without quorum is isolated, and may not write to the Cluster Shared Volumes."
+        "A server without quorum is isolated, and may not write to the Cluster Shared Volumes."
     ),
-    Topic.CUT_OFF: msg("A VM keeps running when its node loses the client network."),
+    Topic.CUT_OFF: msg("A VM keeps running when its server loses the client network."),
     Topic.LIVE_MIGRATED: msg("In a live migration, a VM keeps running while its memory is copied."),
     Topic.MOVED: msg("A VM that is not live migrated is unavailable while it moves."),
     Topic.REPLICATION_REVERSED: msg(

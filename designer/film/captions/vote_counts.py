@@ -160,9 +160,9 @@ def _quorum_kept_caption(cluster: Design, count: Quorum, active_members: tuple[s
 
 def _no_quorum_caption(cluster: Design, count: Quorum, *, has_run: bool, has_quarantine: bool) -> Caption:
     if count.strongest is None and has_quarantine:
-        return Caption(msg("The cluster stops: every node that still runs is quarantined"))
+        return Caption(msg("The cluster stops: every server that still runs is quarantined"))
     if count.strongest is None:
-        return Caption(msg("The cluster stops: no server is left"), rule=msg("It cannot start until nodes are back."))
+        return Caption(msg("The cluster stops: no server is left"), rule=msg("It cannot start until servers are back."))
     held, total = count.strongest.gathered, count.total
     if has_run:
         title = msg("The cluster stops, because it has lost its majority")
@@ -171,7 +171,7 @@ def _no_quorum_caption(cluster: Design, count: Quorum, *, has_run: bool, has_qua
     if held:
         votes = msg("There is no quorum: no side has more than {held} of {total} votes.", held=held, total=total)
     else:
-        votes = msg("There is no quorum: no running node has a vote.")
+        votes = msg("There is no quorum: no running server has a vote.")
     return Caption(title, sentences(votes, _outdated_text(cluster, count) or tie_break_text(cluster, count)), _STOPPED)
 
 
@@ -182,7 +182,7 @@ def _outdated_text(cluster: Design, count: Quorum) -> Message | None:
     running = {node_id for side in count.standings for node_id in side.nodes}
     if cluster.witness.kind is WitnessKind.DISK or not running.isdisjoint(count.votes.members):
         return None
-    return msg("Nodes that have missed changes of the cluster cannot use the witness.")
+    return msg("Servers that have missed changes of the cluster cannot use the witness.")
 
 
 def _voters(design: Design, votes: dict[str, int], node_ids: Iterable[str], *, has_witness: bool) -> Names:

@@ -124,7 +124,7 @@ _OF_ARRIVALS = {
     Topic.MOVED: msg_n("{who} moves to {nodes} in {time}", "{who} move to {nodes} in {time}", 0),
 }
 _PART_RULES = {
-    LossKind.WITNESS: msg("The witness is the cluster's tie-breaker. It runs no VMs, but votes when nodes are lost."),
+    LossKind.WITNESS: msg("The witness is the cluster's tie-breaker. It runs no VMs, but votes when servers are lost."),
     LossKind.MEDIATOR: msg("The mediator is the arrays' tie-breaker. It matters only when they lose contact."),
 }
 

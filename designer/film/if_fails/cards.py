@@ -38,7 +38,7 @@ from designer.resilience.evaluation.configured_off import configured_off_note
 
 _NOTHING_LEFT = blank_answer(msg("Nothing of this kind can fail now."))
 _KIND_NAMES: dict[FailureKind, Message | SiteText] = {
-    FailureKind.NODE: msg_in("reduced against the failure of", "node"),
+    FailureKind.NODE: msg_in("reduced against the failure of", "server"),
     FailureKind.SITE: SiteText(
         msg_in("reduced against the failure of", "site"), msg_in("reduced against the failure of", "rack")
     ),

@@ -29,7 +29,7 @@ class CheckTopic(StrEnum):
 
 _LABELS = {
     CheckTopic.CLUSTER: msg("Cluster"),
-    CheckTopic.NODES: msg("Nodes"),
+    CheckTopic.NODES: msg("Servers"),
     CheckTopic.NETWORKS: msg("Networks"),
     CheckTopic.STORAGE: msg("Storage"),
     CheckTopic.VMS: msg("VMs"),

@@ -50,7 +50,7 @@ def workload_checks(design: Design, collected: CollectedCluster) -> Iterator[Che
 
 def _machine(design: Design, vm: VirtualMachine, of: ElementChecker, seen: CollectedProperties) -> Iterator[Check]:
     memory, node, host = vm.memory, design.node(vm.node), seen.text("ComputerName")
-    yield of.judged(msg("Node"), node.name, host, is_equal=short_name(host or "") == short_name(node.name))
+    yield of.judged(msg("Server"), node.name, host, is_equal=short_name(host or "") == short_name(node.name))
     yield of.value(field_label("vcpus"), vm.vcpus, seen.number("ProcessorCount"))
     names = {name for name, vlan in devices_in(vm.networks) if vlan is None}
     own = (*devices_in(vm.networks), *(network for network in design.vm_networks if network[0] in names))

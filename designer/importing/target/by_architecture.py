@@ -44,13 +44,13 @@ class OneSiteSizing:
 
     def none_fits(self, _survivors: int, size: NodeSize) -> Message:
         return msg(
-            "The largest cluster, with nodes of {size}, cannot run these VMs with a node down. Choose larger nodes, "
-            "fewer VMs, less growth or a higher vCPU ratio.",
+            "The largest cluster, with servers of {size}, cannot run these VMs with a server down. Choose larger "
+            "servers, fewer VMs, less growth or a higher vCPU ratio.",
             size=size.label,
         )
 
     def too_few(self, label: str, fewest: int, _era: Era) -> Message:
-        return msg("{label} has too few nodes: these VMs need {fewest} running.", label=label, fewest=fewest)
+        return msg("{label} has too few servers: these VMs need {fewest} running.", label=label, fewest=fewest)
 
     def shortfall(self, sized: Sized) -> Message:
         return msg(
@@ -63,10 +63,10 @@ class OneSiteSizing:
 
     def assumptions(self, plan: TargetPlan, _product: StorageProduct) -> Iterator[Message]:
         target = plan.target
-        yield msg("The new nodes run {system}.", system=facts(plan.era).label)
+        yield msg("The new servers run {system}.", system=facts(plan.era).label)
         yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)
         yield msg(
-            "A cluster at one site is to run all VMs with a node down, {headroom}\u00a0% of its memory free and at "
+            "A cluster at one site is to run all VMs with a server down, {headroom}\u00a0% of its memory free and at "
             "most {ratio} vCPUs per core.",
             headroom=target.headroom_percent,
             ratio=Decimal(target.vcpus_per_core),
@@ -108,15 +108,15 @@ class StretchedSizing:
 
     def none_fits(self, survivors: int, size: NodeSize) -> Message:
         return msg(
-            "Even {most}+{most} nodes of {size} cannot run these VMs after the loss of a site. Choose larger nodes, "
-            "fewer VMs, less growth or a higher vCPU ratio.",
+            "Even {most}+{most} servers of {size} cannot run these VMs after the loss of a site. Choose larger "
+            "servers, fewer VMs, less growth or a higher vCPU ratio.",
             most=survivors,
             size=size.label,
         )
 
     def too_few(self, label: str, fewest: int, era: Era) -> Message:
         return msg(
-            "With {label} nodes, the loss of a site exceeds what a host on {os} supports. These VMs need at least "
+            "With {label} servers, the loss of a site exceeds what a host on {os} supports. These VMs need at least "
             "{fewest}+{fewest}.",
             label=label,
             os=facts(era).label,
@@ -125,7 +125,7 @@ class StretchedSizing:
 
     def shortfall(self, sized: Sized) -> Message:
         return msg(
-            "{label} with nodes of {size} misses the sizing targets: after growth and the loss of a site, VMs need "
+            "{label} with servers of {size} misses the sizing targets: after growth and the loss of a site, VMs need "
             "{memory}\u00a0% of the memory and {ratio} vCPUs per core. Check the failure matrix for VMs that do not "
             "start.",
             label=sized.label,
@@ -136,7 +136,7 @@ class StretchedSizing:
 
     def assumptions(self, plan: TargetPlan, product: StorageProduct) -> Iterator[Message]:
         target = plan.target
-        yield msg("The new nodes run {system}, with {product}.", system=facts(plan.era).label, product=product.label)
+        yield msg("The new servers run {system}, with {product}.", system=facts(plan.era).label, product=product.label)
         yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)
         yield msg(
             "After the loss of a site, the other is to run all VMs with {headroom}\u00a0% of its memory free.",
@@ -160,7 +160,7 @@ class StretchedSizing:
             yield from plan.demand.sites.assumptions(len(plan.demand.vms))
         if product.protocol is None:
             yield msg(
-                "The link between the racks is sized for two storage ports per node, not for a measured write load."
+                "The link between the racks is sized for two storage ports per server, not for a measured write load."
             )
         else:
             yield from _unmeasured(plan)
@@ -193,7 +193,7 @@ def assumptions_of(plan: TargetPlan) -> Iterator[Message]:
     """Yield the assumptions of all variants, each once."""
     yield from _of_each_variant(plan)
     if reserve := max(nodes.pool_mib for sized in plan.sizes for nodes in sizing_of(sized).clusters(sized.variant)):
-        yield msg("Storage Spaces Direct is assumed to take {memory} on each node.", memory=memory_text(reserve))
+        yield msg("Storage Spaces Direct is assumed to take {memory} on each server.", memory=memory_text(reserve))
 
 
 def sizing_sentences_of(plan: TargetPlan) -> tuple[Message, ...]:

@@ -67,7 +67,7 @@ def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> WorkloadDe
                 off,
             )
         )
-    hosts = (Line(Subject.HOST, host.name, reason=msg("replaced by new nodes")) for host in hosts_of(estate))
+    hosts = (Line(Subject.HOST, host.name, reason=msg("replaced by new servers")) for host in hosts_of(estate))
     outcomes = zip(workload.lines, estate.machines, strict=False)
     sites = named_sites({line.element_id: machine for line, machine in outcomes if line.element_id}, estate.hosts)
     roles = {key: SiteRole.PRIMARY if site == PRIMARY else SiteRole.SECONDARY for key, site in sites.homes.items()}

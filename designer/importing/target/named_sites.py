@@ -38,8 +38,8 @@ class NamedSites(Struct, frozen=True):
             yield msg("The VMs stay at the two sites that the inventory names.")
         if others := vms - len(self.homes):
             yield msg_n(
-                "{n} VM of neither site goes to the emptiest node.",
-                "{n} VMs of neither site go to the emptiest nodes.",
+                "{n} VM of neither site goes to the emptiest server.",
+                "{n} VMs of neither site go to the emptiest servers.",
                 others,
             )
 

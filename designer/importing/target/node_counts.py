@@ -106,15 +106,15 @@ class NodeCounts:
         need, name = max(zip(self._totals.needs_mib, (vm.name for vm in self._vms), strict=True))
         if need > size.memory_mib - root_reserve_mib(size.memory_mib) - self._pool_mib:
             return msg(
-                "{vm} needs {memory} and does not fit a node of {size}. Choose larger nodes, or exclude the VM.",
+                "{vm} needs {memory} and does not fit a server of {size}. Choose larger servers, or exclude the VM.",
                 vm=name,
                 memory=memory_text(need),
                 size=size.label,
             )
         if self._totals.widest > size.cores * THREADS_PER_CORE:
             return msg(
-                "{vm} has more vCPUs than a node of {size} has logical processors. Choose larger nodes, or exclude the "
-                "VM.",
+                "{vm} has more vCPUs than a server of {size} has logical processors. Choose larger servers, or "
+                "exclude the VM.",
                 vm=max(self._vms, key=lambda vm: vm.vcpus).name,
                 size=size.label,
             )
@@ -147,7 +147,7 @@ class NodeCounts:
             )
         if self._size(1).memory_mib > most.max_host_memory_mib:
             return msg(
-                "A node on {os} has at most {memory}.", os=most.label, memory=memory_text(most.max_host_memory_mib)
+                "A server on {os} has at most {memory}.", os=most.label, memory=memory_text(most.max_host_memory_mib)
             )
         return None
 
@@ -158,7 +158,7 @@ class NodeCounts:
         totals, survivors, _ = zip(*sizing.clusters(variant), strict=True)
         if max(totals) > self._limits.max_nodes:
             return msg(
-                "A cluster on {os} has at most {most} nodes; {label} has more.",
+                "A cluster on {os} has at most {most} servers; {label} has more.",
                 os=self._limits.label,
                 most=self._limits.max_nodes,
                 label=label,

@@ -29,8 +29,8 @@ def connection_text(design: Design) -> Message | None:
     if plan is None:
         return None
     needs = msg(
-        "Each backup repository on site needs {ports} on the core network, and you provide its cables and "
-        "its IP address. It must reach the nodes' management network at {rate}.",
+        "Each backup repository on site needs {ports} on the core network, and you provide its cables and its IP "
+        "address. It must reach the servers' management network at {rate}.",
         ports=repository_ports_text(plan),
         rate=rate_text(_restore_mbit(plan)),
     )

@@ -31,7 +31,7 @@ def _offline_reason(design: Design, pool: StoragePool, down: Down, node_ids: Col
     if not has_pool_quorum(design, pool, down, node_ids):
         held, total = drive_votes(design, pool, down, node_ids)
         if 0 < total == 2 * held:
-            return msg("Without a witness, Microsoft rates a pool of four nodes for the failure of only one.")
+            return msg("Without a witness, Microsoft rates a pool of four servers for the failure of only one.")
         return msg(
             "The pool has lost quorum: {held} of {total} drives are left, and it needs at least half.",
             held=held,
@@ -41,7 +41,7 @@ def _offline_reason(design: Design, pool: StoragePool, down: Down, node_ids: Col
         return msg("No network joins the racks, so this rack's drives are empty.")
     if down.stale.intersection(node_ids):
         return msg("The remaining copies have missed writes and cannot be used until they are repaired.")
-    return msg("All copies of some data are on the failed nodes or drives.")
+    return msg("All copies of some data are on the failed servers or drives.")
 
 
 def pool_text(
@@ -98,7 +98,7 @@ def _minority_text(
     """Say what the result rests on where four copies stay usable on fewer than half of the drives."""
     if not active_members and pool.site is None:
         return msg(
-            "Microsoft states that four copies survive a rack and a node at once, but the cluster's votes do not "
+            "Microsoft states that four copies survive a rack and a server at once, but the cluster's votes do not "
             "suffice for that. After forced quorum, the volumes may have to be brought online by hand."
         )
     held, total = drive_votes(design, pool, down, survivors)

@@ -137,7 +137,7 @@ _NAMES: tuple[tuple[Enum, *tuple[Message | str, ...]], ...] = (
     (StartPriority.MEDIUM, msg_in("start priority", "Medium"), msg_in("start priority", "medium")),
     (StartPriority.HIGH, msg_in("start priority", "High"), msg_in("start priority", "high")),
     (RestartAction.NONE, msg("Do not restart")),
-    (RestartAction.RESTART, msg("Restart on same node")),
+    (RestartAction.RESTART, msg("Restart on same server")),
     (RestartAction.FAIL_OVER, msg("Restart, then fail over")),
     *FURTHER_TYPES.items(),
     (FurtherKind.OTHER, msg_in("kind of a resource", "Other")),

@@ -13,7 +13,7 @@ TO_VERIFY = Standing.TO_VERIFY
 CLUSTER_MEANINGS: dict[str, Meaning] = {
     "ClusterSettings.name": Meaning(msg("The name of the cluster in the domain."), standing=JUDGEMENT),
     "ClusterSettings.auto_start": Meaning(
-        msg("The Cluster service starts automatically when a node boots. Otherwise an administrator starts it."),
+        msg("The Cluster service starts automatically when a server boots. Otherwise an administrator starts it."),
         standing=JUDGEMENT,
     ),
     "ClusterSettings.validation": Meaning(
@@ -26,7 +26,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "ClusterSettings.spreads_vms": Meaning(
         msg(
-            "Sizing balances the VMs over both sites, where the storage allows it. The single node of a 2+1 stays "
+            "Sizing balances the VMs over both sites, where the storage allows it. The single server of a 2+1 stays "
             "free while Restart on site is required."
         )
     ),
@@ -102,7 +102,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "Targets.site_data_loss_s": Meaning(msg("The RPO when a site or its storage is lost. Empty: not checked.")),
     "Targets.site_recovery_s": Meaning(msg("The RTO when a site or its storage is lost. Empty: not checked.")),
     "Targets.automatic_recovery": Meaning(
-        msg("The VMs must recover without an administrator when a node, switch, route, path or the witness fails."),
+        msg("The VMs must recover without an administrator when a server, switch, route, path or the witness fails."),
         standing=JUDGEMENT,
     ),
     "Targets.covers_site_loss": Meaning(
@@ -110,8 +110,8 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "Targets.restart_on_site": Meaning(
         msg(
-            "The VMs of a failed node must restart at their own site, without a failover to the other one. We assume "
-            "so, except for up to {count} VMs and {memory} in one location; both limits are our assumptions.",
+            "The VMs of a failed server must restart at their own site, without a failover to the other one. We "
+            "assume so, except for up to {count} VMs and {memory} in one location; both limits are our assumptions.",
             count=SMALL_CLIENT_VMS,
             memory=memory_text(SMALL_CLIENT_MIB),
         ),
@@ -129,7 +129,8 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "Targets.headroom_percent": Meaning(
         msg(
-            "The share of the surviving nodes' memory that must stay free after the worst failure. Empty: not checked."
+            "The share of the surviving servers' memory that must stay free after the worst failure. Empty: not "
+            "checked."
         ),
         standing=JUDGEMENT,
     ),
@@ -161,7 +162,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
             "because further circuits are only for redundancy. Empty: no limit."
         )
     ),
-    "Requirements.domain": Meaning(msg("The Active Directory domain that the nodes join.")),
+    "Requirements.domain": Meaning(msg("The Active Directory domain that the servers join.")),
     "Requirements.accepted_storage": Meaning(
         msg("Whether the client accepts arrays, Storage Spaces Direct (S2D), or both. Other storage is ruled out.")
     ),
@@ -173,7 +174,9 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         msg("What the arrays save by compression and deduplication, such as 2:1. Their vendor must confirm it."),
         standing=JUDGEMENT,
     ),
-    "Requirements.dns_servers": Meaning(msg("The IP addresses of the nodes' DNS servers, separated by commas.")),
+    "Requirements.dns_servers": Meaning(
+        msg("The IP addresses of the DNS servers that the cluster uses, separated by commas.")
+    ),
     "BackupPolicy.retention_days": Meaning(msg("How long each daily backup is kept."), standing=JUDGEMENT),
     "BackupPolicy.monthly_points": Meaning(msg("For how many months one backup a month is kept.")),
     "BackupPolicy.yearly_points": Meaning(msg("For how many years one backup a year is kept.")),
@@ -242,12 +245,12 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         JUDGEMENT,
     ),
     "EnablerSettings.delay_failback": Meaning(
-        msg("Groups do not fail back immediately when a node rejoins."), standing=JUDGEMENT
+        msg("Groups do not fail back immediately when a server rejoins."), standing=JUDGEMENT
     ),
     "QuorumSettings.mode": Meaning(
         msg(
-            "The quorum voters: the nodes only, or also a file share, disk or cloud witness. An even number of nodes "
-            "needs a witness."
+            "The quorum voters: the servers only, or also a file share, disk or cloud witness. An even number of "
+            "servers needs a witness."
         ),
         ("S42", "S43"),
         JUDGEMENT,
@@ -304,8 +307,9 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "HeartbeatSettings.same_subnet_threshold": Meaning(
         msg(
-            "Consecutive missed heartbeats before a node is declared down (SameSubnetThreshold): 3 to 120, in 2008 R2 "
-            "up to 10. The default is 5, with Hyper-V 10 from 2012 R2 on, and 20 in 2019 (assumed for later versions)."
+            "Consecutive missed heartbeats before a server is declared down (SameSubnetThreshold): 3 to 120, in 2008 "
+            "R2 up to 10. The default is 5, with Hyper-V 10 from 2012 R2 on, and 20 in 2019 (assumed for later "
+            "versions)."
         ),
         ("S47", "S74"),
         PUBLISHED,
@@ -335,7 +339,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "ResiliencySettings.isolation": Meaning(
         msg(
-            "Whether a running node that loses contact with the cluster is isolated and keeps its VMs for a time "
+            "Whether a running server that loses contact with the cluster is isolated and keeps its VMs for a time "
             "(ResiliencyLevel, 2016 and later)."
         ),
         ("S7",),
@@ -343,17 +347,17 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "ResiliencySettings.period_s": Meaning(
         msg(
-            "How long the cluster waits for a failed or isolated node before it fails its VMs over "
+            "How long the cluster waits for a failed or isolated server before it fails its VMs over "
             "(ResiliencyDefaultPeriod). The default is 240 s; Microsoft advises 10 s for stretched clusters."
         ),
         ("S7", "S56"),
         PUBLISHED,
     ),
     "ResiliencySettings.quarantine_threshold": Meaning(
-        msg("How many times a node may fail within an hour before it is quarantined."), ("S7",), PUBLISHED
+        msg("How many times a server may fail within an hour before it is quarantined."), ("S7",), PUBLISHED
     ),
     "ResiliencySettings.quarantine_s": Meaning(
-        msg("How long a quarantined node is prevented from rejoining the cluster."), ("S7",), JUDGEMENT
+        msg("How long a quarantined server is prevented from rejoining the cluster."), ("S7",), JUDGEMENT
     ),
     "ResiliencySettings.storage_timeout_s": Meaning(
         msg(
@@ -394,8 +398,8 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "MigrationSettings.parallel": Meaning(
         msg(
-            "How many live migrations a node takes part in at once. Empty: the default, which is two from 2012 to 2019 "
-            "and otherwise one. 2008 R2 cannot run more."
+            "How many live migrations a server takes part in at once. Empty: the default, which is two from 2012 to "
+            "2019 and otherwise one. 2008 R2 cannot run more."
         ),
         ("S11", "S13", "S71"),
     ),
@@ -434,7 +438,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "Timings.pre_check_ms": Meaning(
         msg("Checks before a live migration: owner, memory and pair state."), standing=JUDGEMENT
     ),
-    "Timings.setup_ms": Meaning(msg("Creating the planned VM on the target node."), standing=JUDGEMENT),
+    "Timings.setup_ms": Meaning(msg("Creating the planned VM on the target server."), standing=JUDGEMENT),
     "Timings.final_state_ms": Meaning(
         msg("Transferring CPU and device state while the VM is paused."), standing=JUDGEMENT
     ),
@@ -445,22 +449,22 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "Timings.disk_on_ms": Meaning(msg("Bringing the disk online at the target."), standing=JUDGEMENT),
     "Timings.lateral_disk_ms": Meaning(
-        msg("Moving the disk to another node at the same site, without an R1/R2 swap."), standing=JUDGEMENT
+        msg("Moving the disk to another server at the same site, without an R1/R2 swap."), standing=JUDGEMENT
     ),
-    "Timings.resume_ms": Meaning(msg("Resuming the VM on the target node."), standing=JUDGEMENT),
+    "Timings.resume_ms": Meaning(msg("Resuming the VM on the target server."), standing=JUDGEMENT),
     "Timings.clean_up_ms": Meaning(
-        msg("Cleaning up on the source node; the VM is already running."), standing=JUDGEMENT
+        msg("Cleaning up on the source server; the VM is already running."), standing=JUDGEMENT
     ),
     "Timings.regroup_ms": Meaning(
-        msg("The surviving nodes agree on cluster membership after a failure."), standing=JUDGEMENT
+        msg("The surviving servers agree on cluster membership after a failure."), standing=JUDGEMENT
     ),
     "Timings.arbitration_ms": Meaning(msg("Arbitrating for the witness."), standing=JUDGEMENT),
     "Timings.disk_io_timeout_ms": Meaning(
         msg("How long Windows waits for a disk before it reports an error."), standing=JUDGEMENT
     ),
-    "Timings.local_restart_ms": Meaning(msg("Restarting a failed VM on the same node."), standing=JUDGEMENT),
+    "Timings.local_restart_ms": Meaning(msg("Restarting a failed VM on the same server."), standing=JUDGEMENT),
     "Timings.lateral_try_ms": Meaning(
-        msg("The duration of a failed attempt on another node at the same site."), standing=JUDGEMENT
+        msg("The duration of a failed attempt on another server at the same site."), standing=JUDGEMENT
     ),
     "Timings.takeover_link_up_ms": Meaning(
         msg("Storage failover while the other array is reachable."), standing=JUDGEMENT
@@ -496,7 +500,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     "Timings.manual_storage_ms": Meaning(
         msg("The time for an administrator to make the copy writable on the arrays."), standing=JUDGEMENT
     ),
-    "Timings.parallel_starts": Meaning(msg("How many VMs start concurrently on one node."), standing=JUDGEMENT),
+    "Timings.parallel_starts": Meaning(msg("How many VMs start concurrently on one server."), standing=JUDGEMENT),
     "Timings.save_rate_mib_s": Meaning(
         msg(
             "How fast memory is saved to disk during a quick migration. Replication over a slow link reduces this rate."

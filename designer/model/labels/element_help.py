@@ -23,7 +23,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("Independent SAN fabrics at the site. With two, storage stays accessible if one fails."),
         standing=JUDGEMENT,
     ),
-    "Node.site": Meaning(msg("The node's site. A site failure takes down the node's power, network and SAN.")),
+    "Node.site": Meaning(msg("The server's site. A site failure takes down the server's power, network and SAN.")),
     "Node.os": Meaning(
         msg(
             "The Windows version determines limits, Dynamic Memory, quorum, concurrent live migrations and which "
@@ -33,7 +33,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "Node.edition": Meaning(
         msg(
-            "The Windows Server edition determines whether the node can be clustered and how many VMs its licence "
+            "The Windows Server edition determines whether the server can be clustered and how many VMs its licence "
             "covers."
         ),
         standing=JUDGEMENT,
@@ -41,7 +41,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "Node.memory_mib": Meaning(
         msg(
             "Installed memory. What remains after the host reserve is available to VMs, including those that fail "
-            "over from other nodes."
+            "over from other servers."
         ),
         standing=JUDGEMENT,
     ),
@@ -49,7 +49,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("Memory reserved for the parent partition. Empty: 384 MiB plus 30 MiB per installed GiB."),
         standing=JUDGEMENT,
     ),
-    "Node.sockets": Meaning(msg("Physical CPUs in the node. Licence counts depend on them."), standing=JUDGEMENT),
+    "Node.sockets": Meaning(msg("Physical CPUs in the server. Licence counts depend on them."), standing=JUDGEMENT),
     "Node.cores_per_socket": Meaning(msg("Cores per CPU, as specified by the vendor."), standing=JUDGEMENT),
     "Node.threads_per_core": Meaning(
         msg("Hardware threads per core: 2 with Hyper-Threading, otherwise 1."), standing=JUDGEMENT
@@ -81,7 +81,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "Node.condition": Meaning(
         msg(
-            "The state that Get-ClusterNode reports. All results start from it: a paused node takes no VMs, and one "
+            "The state that Get-ClusterNode reports. All results start from it: a paused server takes no VMs, and one "
             "that is down does not vote either."
         ),
         ("S42",),
@@ -90,20 +90,20 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "LunPair.free_gib": Meaning(msg("The free space that Windows reports for this volume. Empty: not measured.")),
     "Node.votes": Meaning(
         msg(
-            "The node's quorum vote (NodeWeight): 1 or 0. An automatic vote is 0 only where equal votes at both sites "
-            "make site failover automatic. On 2008 R2, removing the vote requires hotfix KB2494036."
+            "The server's quorum vote (NodeWeight): 1 or 0. An automatic vote is 0 only where equal votes at both "
+            "sites make site failover automatic. On 2008 R2, removing the vote requires hotfix KB2494036."
         ),
         ("S45",),
         PUBLISHED,
     ),
     "Node.cluster_enabler_installed": Meaning(
-        msg("The Cluster Enabler must be installed on every node that can own a group with replicated disks."),
+        msg("The Cluster Enabler must be installed on every server that can own a group with replicated disks."),
         standing=JUDGEMENT,
     ),
-    "Nic.address": Meaning(msg("The node's IP address on this network. Empty: the address plan proposes one.")),
+    "Nic.address": Meaning(msg("The server's IP address on this network. Empty: the address plan proposes one.")),
     "Node.virtual_switch": Meaning(
         msg(
-            "The virtual switch that VMs connect to. A VM stays connected after a move only if the target node uses "
+            "The virtual switch that VMs connect to. A VM stays connected after a move only if the target server uses "
             "the same name."
         ),
         ("S12",),
@@ -113,7 +113,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("Memory for Storage Spaces Direct, added to the host reserve unless that is entered."), standing=JUDGEMENT
     ),
     "Node.hbas": Meaning(
-        msg("The node's Fibre Channel HBAs. With two, storage stays accessible if one fails."),
+        msg("The server's Fibre Channel HBAs. With two, storage stays accessible if one fails."),
         standing=JUDGEMENT,
     ),
     "Node.hba_rate_mbit": Meaning(msg("The speed of one HBA."), standing=JUDGEMENT),
@@ -121,7 +121,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The speed of the adapter or NIC team on this network. Live migration is limited by the slower end."),
         standing=JUDGEMENT,
     ),
-    "Array.site": Meaning(msg("The array's site. SAN paths connect it to the nodes at that site.")),
+    "Array.site": Meaning(msg("The array's site. SAN paths connect it to the servers at that site.")),
     "Array.family": Meaning(
         msg(
             "The product family determines the replication technology: MirrorView for CLARiiON and VNX, SRDF for "
@@ -240,13 +240,14 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "LunPair.csv": Meaning(
         msg(
-            "VMs on several nodes share the volume. A node that loses its storage paths redirects I/O through another "
-            "node, whereas a non-CSV disk fails over. Cluster Enabler support is partial and depends on the version."
+            "VMs on several servers share the volume. A server that loses its storage paths redirects I/O through "
+            "another server, whereas a non-CSV disk fails over. Cluster Enabler support is partial and depends on the "
+            "version."
         ),
         ("S68",),
         TO_VERIFY,
     ),
-    "VirtualMachine.node": Meaning(msg("The node that hosts the VM at the start of a simulation.")),
+    "VirtualMachine.node": Meaning(msg("The server that hosts the VM at the start of a simulation.")),
     "VirtualMachine.guest_os": Meaning(
         msg("The guest operating system. On 2008 R2 SP1, not all guests support Dynamic Memory."),
         ("S51",),
@@ -297,13 +298,13 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "VmMemory.kind": Meaning(
         msg(
             "Static memory is reserved in full. Dynamic Memory follows guest demand, so more VMs fit on a surviving "
-            "node."
+            "server."
         ),
         ("S51",),
         JUDGEMENT,
     ),
     "VmMemory.startup_mib": Meaning(
-        msg("The memory that the VM needs to start. It cannot fail over to a node with less free memory."),
+        msg("The memory that the VM needs to start. It cannot fail over to a server with less free memory."),
         ("S51",),
         JUDGEMENT,
     ),
@@ -347,7 +348,10 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The highest write rate in the inventory. Synchronous links carry at least the highest of any VM.")
     ),
     "VirtualMachine.measured_millicores": Meaning(
-        msg("The physical cores that it keeps busy. The nodes left after a failure need at least the sum, plus growth.")
+        msg(
+            "The physical cores that it keeps busy. The servers left after a failure need at least the sum, plus "
+            "growth."
+        )
     ),
     "VirtualMachine.used_disk_gib": Meaning(msg("The part of its disks that holds data. Arrays can be sized by it.")),
     "VirtualMachine.hot_set_mib": Meaning(
@@ -369,7 +373,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "VirtualMachine.priority": Meaning(
         msg(
             "The start order after a failure, available from Windows Server 2012 on. A VM without auto start must be "
-            "started manually, even after its node fails."
+            "started manually, even after its server fails."
         ),
         ("S7", "S60", "S67"),
         PUBLISHED,
@@ -377,7 +381,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "VirtualMachine.service": Meaning(
         msg(
             "The service that the VM provides together with others, for example “mail”. Two VMs of the same service "
-            "should not share a node."
+            "should not share a server."
         )
     ),
     "VirtualMachine.service_kind": Meaning(
@@ -408,7 +412,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("What the group makes highly available. Only a VM can be live-migrated; other roles are moved offline.")
     ),
     "VirtualMachine.network_name": Meaning(
-        msg("The computer name by which clients reach the role on any node. NetBIOS uses its first 15 characters.")
+        msg("The computer name by which clients reach the role on any server. NetBIOS uses its first 15 characters.")
     ),
     "VirtualMachine.service_name": Meaning(
         msg("The name of the Windows service, or of the SQL Server instance. Empty: the default instance.")
@@ -425,9 +429,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         standing=JUDGEMENT,
     ),
     "ResourceGroup.preferred_owners": Meaning(
-        msg("The nodes that the group tries, in order. Local nodes should come first."), ("S8",)
+        msg("The servers that the group tries, in order. Local servers should come first."), ("S8",)
     ),
-    "ResourceGroup.possible_owners": Meaning(msg("The only nodes on which the group can come online."), ("S8",)),
+    "ResourceGroup.possible_owners": Meaning(msg("The only servers on which the group can come online."), ("S8",)),
     "ResourceGroup.cluster_enabler_resource": Meaning(
         msg("The resource that swaps the R1/R2 roles. Without it, the disks are read-only at the other site."),
         ("S34",),
@@ -439,7 +443,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         JUDGEMENT,
     ),
     "ResourceGroup.failover_threshold": Meaning(
-        msg("The maximum number of failovers within the failover period. Empty: the number of nodes minus one."),
+        msg("The maximum number of failovers within the failover period. Empty: the number of servers minus one."),
         ("S6",),
         PUBLISHED,
     ),
@@ -461,8 +465,8 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "ResourceSettings.possible_owners": Meaning(
         msg(
-            "The nodes that can host the resource. Empty: all nodes. The group runs only on nodes that can host all "
-            "its resources."
+            "The servers that can host the resource. Empty: all servers. The group runs only on servers that can host "
+            "all its resources."
         ),
         ("S60",),
         PUBLISHED,
@@ -474,8 +478,8 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "ResourceSettings.restart_threshold": Meaning(
         msg(
-            "The maximum restarts on the same node within the period; the next failure fails over the group. In 2008 "
-            "R2, the consoles set 1 and scripts set 3."
+            "The maximum restarts on the same server within the period; the next failure fails over the group. In "
+            "2008 R2, the consoles set 1 and scripts set 3."
         ),
         ("S5",),
         PUBLISHED,
@@ -538,7 +542,9 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "NetworkLink.rate_mbit": Meaning(
         msg("The link's nominal bandwidth, shared by concurrent live migrations."), standing=JUDGEMENT
     ),
-    "SanLink.rate_mbit": Meaning(msg("The bandwidth of one path between the node and the array."), standing=JUDGEMENT),
+    "SanLink.rate_mbit": Meaning(
+        msg("The bandwidth of one path between the server and the array."), standing=JUDGEMENT
+    ),
     "ReplicationLink.rtt_us": Meaning(
         msg(
             "The round-trip time, which is added to every synchronous write. MirrorView/S allows 10 ms, Storage "
@@ -569,8 +575,8 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "SanLink.paths": Meaning(
         msg(
-            "The number of paths through HBAs and fabrics. With only one, any failure along it disconnects the node's "
-            "disks."
+            "The number of paths through HBAs and fabrics. With only one, any failure along it disconnects the "
+            "server's disks."
         ),
         standing=JUDGEMENT,
     ),
@@ -609,7 +615,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         msg("The replication link whose fibres carry these paths to the other site's array. They fail with it.")
     ),
     "Node.drives": Meaning(
-        msg("The node's capacity drives for the pool, equal on all nodes, or a single host's own drives."),
+        msg("The server's capacity drives for the pool, equal on all servers, or a single host's own drives."),
         standing=JUDGEMENT,
     ),
     "Node.drive_gib": Meaning(msg("The capacity of one drive. A 3.84 TB drive has 3,576 GiB."), standing=JUDGEMENT),
@@ -619,7 +625,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "StoragePool.copies": Meaning(
         msg(
             "The number of copies of each block; each rack holds half. Two copies survive the loss of a rack. Four "
-            "also survive a rack and then one more drive or node. On 1+1, each node holds two of the four."
+            "also survive a rack and then one more drive or server. On 1+1, each server holds two of the four."
         ),
         ("S87", "S88", "S110"),
     ),
@@ -680,7 +686,7 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     "Witness.array": Meaning(msg("The array that holds the witness disk.")),
     "Witness.hosted_by": Meaning(
         msg(
-            "The node or VM that hosts the share, if it is part of this design. A cluster must not host its own "
+            "The server or VM that hosts the share, if it is part of this design. A cluster must not host its own "
             "witness."
         ),
         ("S42",),

@@ -22,7 +22,7 @@ TERMS: tuple[Term, ...] = (
     Term(
         "Cluster Enabler",
         msg(
-            "Software on every node that swaps the R1/R2 roles when a group moves to the other site: SRDF/CE or "
+            "Software on every server that swaps the R1/R2 roles when a group moves to the other site: SRDF/CE or "
             "MirrorView/CE."
         ),
         ("S34",),
@@ -30,7 +30,7 @@ TERMS: tuple[Term, ...] = (
     Term(
         "Cluster Shared Volume",
         msg(
-            "A volume that VMs on several nodes can use at the same time. Without it, each VM needs its own LUN to "
+            "A volume that VMs on several servers can use at the same time. Without it, each VM needs its own LUN to "
             "move independently."
         ),
     ),
@@ -46,7 +46,7 @@ TERMS: tuple[Term, ...] = (
         "Dynamic Memory",
         msg(
             "A Hyper-V feature that adjusts a VM's memory to its demand, within limits. After a failure, more VMs fit "
-            "on the surviving nodes."
+            "on the surviving servers."
         ),
         ("S51",),
     ),
@@ -68,14 +68,14 @@ TERMS: tuple[Term, ...] = (
     Term(
         "Failback",
         msg(
-            "Moving back to the original node or site after a failure. It causes a second interruption, so an "
+            "Moving back to the original server or site after a failure. It causes a second interruption, so an "
             "administrator should schedule it."
         ),
         ("S8",),
     ),
     Term(
         "Failover",
-        msg("Restarting a failed node's workload on another node. It is a restart, not a Live Migration."),
+        msg("Restarting a failed server's workload on another server. It is a restart, not a Live Migration."),
         ("S8",),
     ),
     Term(
@@ -93,7 +93,7 @@ TERMS: tuple[Term, ...] = (
     Term(
         "Heartbeat",
         msg(
-            "Periodic messages that nodes exchange to detect failures. After several missed heartbeats, a node is "
+            "Periodic messages that servers exchange to detect failures. After several missed heartbeats, a server is "
             "declared down."
         ),
         ("S47",),
@@ -105,7 +105,7 @@ TERMS: tuple[Term, ...] = (
     ),
     Term(
         "Hyper-V Replica Broker",
-        msg("The clustered role that tells the sender which node holds a replica. A single host needs none."),
+        msg("The clustered role that tells the sender which server holds a replica. A single host needs none."),
         ("S272",),
     ),
     Term(
@@ -116,7 +116,7 @@ TERMS: tuple[Term, ...] = (
     Term(
         "Live Migration",
         msg(
-            "Moving a running VM to another node: its memory is copied in rounds while it runs, followed by a brief "
+            "Moving a running VM to another server: its memory is copied in rounds while it runs, followed by a brief "
             "pause."
         ),
         ("S12",),
@@ -136,7 +136,7 @@ TERMS: tuple[Term, ...] = (
     ),
     Term(
         "NodeWeight",
-        msg("Whether a node has a vote: 1 or 0. On 2008 R2 it needs a hotfix."),
+        msg("Whether a server has a vote: 1 or 0. On 2008 R2 it needs a hotfix."),
         ("S45",),
     ),
     Term(
@@ -155,14 +155,15 @@ TERMS: tuple[Term, ...] = (
     Term(
         "Prevent quorum",
         msg(
-            "A start option that lets a node join a running cluster but never form one. It is used after forced quorum."
+            "A start option that lets a server join a running cluster but never form one. It is used after forced "
+            "quorum."
         ),
         ("S42",),
     ),
     Term(
         "Quick Migration",
         msg(
-            "The VM's state is saved to disk, the disk moves to another node, and the VM is restored there. It is "
+            "The VM's state is saved to disk, the disk moves to another server, and the VM is restored there. It is "
             "down throughout."
         ),
         ("S9",),

@@ -16,7 +16,9 @@ LAYOUT_MEANINGS: dict[NetworkLayout | None, Message] = {
 NETWORK_MEANINGS: dict[str, Meaning] = {
     "Switch.model": Meaning(msg("The maker and model, for the bill of materials and the low-level design.")),
     "Switch.ports": Meaning(
-        msg("The number of ports. Nodes, arrays, the peer link, the uplink and the links between the sites use them."),
+        msg(
+            "The number of ports. Servers, arrays, the peer link, the uplink and the links between the sites use them."
+        ),
         standing=Standing.JUDGEMENT,
     ),
     "Switch.automatic_ports": Meaning(msg("The switch has the smallest usual size that leaves two ports free.")),

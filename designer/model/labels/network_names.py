@@ -45,7 +45,9 @@ def adapters_text(adapters: Iterable[Device], disconnected: str = "") -> Message
 def vm_network_texts(design: Design) -> Iterator[Message]:
     """Yield what the switches must do for the networks that the VMs name."""
     if vlans := sorted({vlan for _, vlan in design.vm_networks if vlan}):
-        yield msg("The VMs keep their VLANs ({vlans}), which must reach every node.", vlans=", ".join(map(str, vlans)))
+        yield msg(
+            "The VMs keep their VLANs ({vlans}), which must reach every server.", vlans=", ".join(map(str, vlans))
+        )
     if untagged := sorted(name for name, vlan in design.vm_networks if vlan == 0):
         yield msg("Untagged: {networks}.", networks=tuple(untagged))
     known = {name for name, vlan in design.vm_networks if vlan is not None}

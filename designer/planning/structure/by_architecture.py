@@ -110,7 +110,7 @@ class OneSiteStructure(StretchedStructure):
         home, stays = main_sites(design)[0], design.is_single_site
         design = design if stays else unstretched.with_vms_at(design, home)
         if any(design.node(vm.node).site != home.id for vm in design.vms):
-            message = msg("{site} has no node for the VMs.", site=home.name)
+            message = msg("{site} has no server for the VMs.", site=home.name)
             raise DesignerError("storage-sites", message, subjects=(home.id,))
         changed = on_storage(design) if stays else unstretched.at_one_site(on_storage(design))
         changed = unstretched.with_own_disks(changed, frozenset(design.by_id if stays else ()))

@@ -85,7 +85,7 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
 
 def _node_notes(before: Sequence[Node], after: Sequence[Node], era: Era) -> Iterator[Message]:
     if any(node.os is not era for node in before):
-        yield msg("{os} on all nodes", os=facts(era).label)
+        yield msg("{os} on all servers", os=facts(era).label)
     editions = ((old.edition, new.edition) for old, new in zip(before, after, strict=True))
     for old_edition, new_edition in dict.fromkeys(editions):
         if old_edition is not new_edition:

@@ -72,7 +72,7 @@ def _vms(design: Design) -> Table:
     table = TableBuilder(design.vms)
     table.add(msg("Name"), lambda vm: vm.name)
     table.add(msg("Type"), lambda vm: msg("VM") if vm.is_vm else phrase_of_choice(vm.kind))
-    table.add(msg("Node"), lambda vm: design.name_of(vm.node))
+    table.add(msg("Server"), lambda vm: design.name_of(vm.node))
     table.add(msg("Site"), lambda vm: design.name_of(design.node(vm.node).site))
     table.add(msg("vCPU"), lambda vm: str(vm.vcpus) if vm.is_vm else "", Align.RIGHT)
     table.add(msg("Startup memory"), lambda vm: _gib(vm.memory.startup_mib / _MIB_PER_GIB), Align.RIGHT)

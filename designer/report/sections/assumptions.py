@@ -33,7 +33,7 @@ _MIGRATION_TIMINGS: dict[str, Message] = {
     "role_change_ms": msg("R1/R2 swap"),
     "role_change_per_device_ms": msg("R1/R2 swap, per additional device"),
     "disk_on_ms": msg("Disk comes online at the other site"),
-    "lateral_disk_ms": msg("Disk moves to another node within a site"),
+    "lateral_disk_ms": msg("Disk moves to another server within a site"),
     "resume_ms": msg("Guest resumes"),
     "clean_up_ms": msg("Cleanup at the source"),
 }
@@ -41,8 +41,8 @@ _FAILURE_TIMINGS: dict[str, Message] = {
     "regroup_ms": msg("Cluster regroup"),
     "arbitration_ms": msg("Witness arbitration"),
     "disk_io_timeout_ms": msg("Disk timeout before a storage failure is detected"),
-    "local_restart_ms": msg("Failed restart on the same node"),
-    "lateral_try_ms": msg("Failed attempt on another node at the same site"),
+    "local_restart_ms": msg("Failed restart on the same server"),
+    "lateral_try_ms": msg("Failed attempt on another server at the same site"),
     "takeover_link_up_ms": msg("Storage failover, replication up"),
     "takeover_link_down_ms": msg("Storage failover, replication down"),
     "disk_online_ms": msg("Disk comes online after a failure"),
@@ -145,14 +145,14 @@ def _cluster_rows(design: Design) -> Iterator[Row]:
         across = _heartbeat_text(heartbeat.cross_subnet_threshold, heartbeat.cross_subnet_delay_ms)
         grade = _DOCUMENTED if is_published_default(design, "cross_subnet_threshold") else _ESTIMATED
         yield msg("Heartbeat threshold and interval, across subnets"), across, grade
-    yield msg("Concurrent VM starts per node"), Cell(str(design.cluster.timings.parallel_starts)), _ESTIMATED
+    yield msg("Concurrent VM starts per server"), Cell(str(design.cluster.timings.parallel_starts)), _ESTIMATED
 
 
 def _resiliency_rows(design: Design) -> Iterator[Row]:
     """The VM resiliency timeouts of Windows Server 2016 and later, where they apply."""
     resiliency = design.cluster.resiliency
     if supports_resiliency(design):
-        title = msg("Wait for an unresponsive node (ResiliencyDefaultPeriod), included in the RTO")
+        title = msg("Wait for an unresponsive server (ResiliencyDefaultPeriod), included in the RTO")
         yield title, seconds_text(isolation_us(design) / 1_000_000, 0), _grade(resiliency, "period_s", _DOCUMENTED)
     if limit_us := max((pause_us(design, vm) for vm in design.vms), default=0):
         grade = _grade(resiliency, "storage_timeout_s", _DOCUMENTED)

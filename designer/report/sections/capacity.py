@@ -58,7 +58,7 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
             rows.append(GroupRow(with_label(stay_off_note(design, len(off)), named(design, off))))
     is_dynamic = _has_dynamic_memory(design)
     columns = [
-        Column(msg("Node"), share=2),
+        Column(msg("Server"), share=2),
         Column(msg("VMs") if has_only_vms(design) else msg_in("clustered", "Roles"), Align.RIGHT),
         Column(msg("Installed"), Align.RIGHT),
         Column(msg("Available to VMs"), Align.RIGHT),
@@ -76,11 +76,11 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
             "memory for the worst VM with Dynamic Memory; above 100\u00a0% the guest pages."
         )
     note = sentences(definitions, dynamic_note, capacity_note(studied.assessment))
-    table = Table(msg("Memory per node"), tuple(columns), tuple(rows), note=note, name="memory")
+    table = Table(msg("Memory per server"), tuple(columns), tuple(rows), note=note, name="memory")
     intro = Paragraph(
         msg(
-            "Memory determines whether the surviving nodes can carry the load. The table shows each node in normal "
-            "operation and after the failures that leave the least free memory."
+            "Memory determines whether the surviving servers can carry the load. The table shows each server in "
+            "normal operation and after the failures that leave the least free memory."
         ),
         name="introduction",
     )
@@ -99,12 +99,12 @@ def _chart(design: Design, states: list[tuple[Message, Survivors]], lettering: L
     whole = SiteText(msg("After a site failure"), msg("After a rack failure")).in_document(design)
     for _, survivors in states:
         if survivors.memory.nodes:
-            title = whole if survivors.effect.case is FailureCase.SITE else msg("After a node failure")
+            title = whole if survivors.effect.case is FailureCase.SITE else msg("After a server failure")
             shown.append((title, fullest(survivors.memory)))
     names = [with_label(title, design.name_of(node.node)) for title, node in shown]
     bars = [(str(at), lettering.translator.render(names[at]), node) for at, (_, node) in enumerate(shown)]
     each = tuple(with_aside(name, node.use) for name, (_, node) in zip(names, shown, strict=True))
-    caption = msg("Memory of the fullest node, before and after a failure")
+    caption = msg("Memory of the fullest server, before and after a failure")
     scene = memory_bars(lettering, bars, BARS_WIDTH)
     return (Figure(scene, caption, with_full_stop(each), BARS_SCALE, name="memory-chart", is_chart=True),)
 
@@ -115,9 +115,9 @@ def _headroom(design: Design) -> tuple[Block, ...]:
         return ()
     text = sentences(
         verdict_text(design, room),
-        msg("Headroom is counted over all surviving nodes that may host the VMs, after Dynamic Memory buffers.")
+        msg("Headroom is counted over all surviving servers that may host the VMs, after Dynamic Memory buffers.")
         if _has_dynamic_memory(design)
-        else msg("Headroom is counted over all surviving nodes that may host the VMs."),
+        else msg("Headroom is counted over all surviving servers that may host the VMs."),
     )
     if missed_headroom(design) is None:
         return (Paragraph(text, name="headroom"),)
@@ -131,7 +131,7 @@ def _states(variant: AnalysedDesign) -> list[tuple[Message, Survivors]]:
         title = (
             msg("After the failure of {site}", site=name)
             if survivors.effect.case is FailureCase.SITE
-            else msg("After the failure of node {name}", name=name)
+            else msg("After the failure of server {name}", name=name)
         )
         if survivors.effect.response is Means.MANUAL:
             title = msg("{title}, once the VMs are started manually", title=title)

@@ -27,14 +27,16 @@ _TERMS = (
         "Cluster Enabler",
         msg("storage vendor software that coordinates array replication with cluster failover between sites"),
     ),
-    _Term("CSV", msg("Cluster Shared Volume: a volume that all nodes use at the same time"), ("CSV", "Cluster Shared")),
+    _Term(
+        "CSV", msg("Cluster Shared Volume: a volume that all servers use at the same time"), ("CSV", "Cluster Shared")
+    ),
     _Term(
         "Dynamic Memory", msg("a Hyper-V feature that adjusts the memory of a virtual machine to its current demand")
     ),
     _Term("fabric", msg("the storage network between servers and arrays; each site has two for redundancy")),
     _Term("failover", msg("the restart of a workload on another component after a failure")),
     _Term("HBA", msg("host bus adapter: connects a server to its storage")),
-    _Term("heartbeat", msg("periodic messages that cluster nodes exchange to detect failures")),
+    _Term("heartbeat", msg("periodic messages that cluster servers exchange to detect failures")),
     _Term(
         "Hyper-V Replica",
         msg("the Hyper-V feature that copies a VM's changes, at intervals, to a replica that is switched off"),
@@ -48,20 +50,20 @@ _TERMS = (
     ),
     _Term("MPIO", msg("multipath I/O: the Windows feature that uses several paths to one volume")),
     _Term("node", msg("a server that is a member of the cluster"), ("nod",)),
-    _Term("pool", msg("the drives of all nodes, from which Storage Spaces Direct creates volumes"), ("pool", "fond")),
+    _Term("pool", msg("the drives of all servers, from which Storage Spaces Direct creates volumes"), ("pool", "fond")),
     _Term("quorum", msg("the majority of votes that the cluster needs to keep running")),
     _Term(
         "R1, R2", msg("the writable source copy of a volume (R1) and its replica at the other site (R2)"), ("R1", "R2")
     ),
     _Term("RPO", msg("recovery point objective: the maximum acceptable data loss, expressed as time")),
     _Term("RTO", msg("recovery time objective: the longest acceptable outage")),
-    _Term("S2D", msg("Storage Spaces Direct: shared storage on the nodes' own drives")),
+    _Term("S2D", msg("Storage Spaces Direct: shared storage on the servers' own drives")),
     _Term("Storage Replica", msg("the Windows feature with which servers replicate volumes to other servers")),
-    _Term("Storage Spaces Direct", msg("the Windows feature that builds shared storage from the nodes' own drives")),
+    _Term("Storage Spaces Direct", msg("the Windows feature that builds shared storage from the servers' own drives")),
     _Term("VM", msg("virtual machine")),
     _Term(
         "witness",
-        msg("an additional quorum vote that belongs to no node; it breaks the tie when the sites lose contact"),
+        msg("an additional quorum vote that belongs to no server; it breaks the tie when the sites lose contact"),
     ),
 )
 

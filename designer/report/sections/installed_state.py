@@ -60,7 +60,7 @@ def _state(design: Design, collected: CollectedCluster | None) -> tuple[Block, .
     if collected is None:
         text = msg(
             "No collector output was supplied, so this document does not confirm the installation. Fill in the "
-            "installed values below, or run hyper-v.ps1 on a cluster node and generate the document with its output."
+            "installed values below, or run hyper-v.ps1 on a cluster server and generate the document with its output."
         )
         note = Callout(msg("The installed state has not been collected"), text, Tone.CAUTION, name="not-collected")
         settings = _settings(_checks(design, _names_only(design)), by_hand=True)

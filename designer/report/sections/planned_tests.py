@@ -50,7 +50,9 @@ def brief_plan_section(variant: AnalysedDesign) -> Section | None:
         return None
     rows: tuple[Row, ...] = tuple(_cells(test) for test in tests if not test.repeats)
     note = (
-        msg("The low-level design adds the tests that repeat these on further nodes.") if len(rows) < len(tests) else ""
+        msg("The low-level design adds the tests that repeat these on further servers.")
+        if len(rows) < len(tests)
+        else ""
     )
     return _section(variant, Table(msg("Acceptance tests"), _columns(), rows, note, name="tests"))
 

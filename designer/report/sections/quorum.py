@@ -46,7 +46,7 @@ def quorum_section(studied: AnalysedDesign, *, with_failures: bool = True) -> Se
             Column(msg("Quorum retained by"), share=2),
             Column(msg("Outcome"), share=2),
         )
-        notes = [msg("Failures that leave all nodes connected do not affect quorum and are omitted.")]
+        notes = [msg("Failures that leave all servers connected do not affect quorum and are omitted.")]
         if witness_vote_configured(design):
             notes.append(msg("The available votes include the witness whenever it is reachable and has a vote."))
         if any(row.verdict.quorum.need != initial_votes(design).need for row in relevant):
@@ -70,7 +70,7 @@ def _intro(design: Design) -> Message:
         else msg("Votes are static: failed members still count towards the total.")
     )
     return msg(
-        "The cluster {name} uses {mode}, with {total} currently counted and {need} needed for quorum. {kind} Nodes "
+        "The cluster {name} uses {mode}, with {total} currently counted and {need} needed for quorum. {kind} Servers "
         "without a majority stop, even if they are healthy.",
         name=design.cluster.name,
         mode=name_of_choice(design.cluster.quorum.mode),

@@ -128,7 +128,7 @@ def _outline(design: Design) -> Section:
 
 def _intro() -> Message:
     return sentences(
-        msg("Unless a step says otherwise, the cluster administrator does it on any running node."),
+        msg("Unless a step says otherwise, the cluster administrator does it on any running server."),
         SESSION,
         msg(
             "Tick off each step and continue only when its exit criteria are met; otherwise stop and notify the "

@@ -112,9 +112,9 @@ def _variant(variant: AnalysedDesign, scale: float, *, brief: bool) -> tuple[Blo
 
 def caption_of(design: Design) -> Message:
     caption = (
-        msg("Variant {label}: sites, nodes, arrays and links", label=design.label)
+        msg("Variant {label}: sites, servers, arrays and links", label=design.label)
         if design.arrays
-        else msg("Variant {label}: sites, nodes and links", label=design.label)
+        else msg("Variant {label}: sites, servers and links", label=design.label)
     )
     if explained_products(design) or design.replica:
         caption = with_aside(caption, writer_of(design).product_names(design))
@@ -140,18 +140,20 @@ def _figures(design: Design) -> tuple[KeyFigure, ...]:
     vms = msg("virtual machines; also {roles}", roles=role_counts(others)) if others else msg("virtual machines")
     votes = sum(node.votes for node in design.nodes)
     witness = msg("no witness") if design.witness is None else design.witness.name
-    nodes = msg("nodes") if design.is_single_site else msg("nodes at the primary and the secondary site")
+    nodes = msg("servers") if design.is_single_site else msg("servers at the primary and the secondary site")
     figures = (
         KeyFigure(_nodes(design), nodes, FigureOrigin.TYPED),
         KeyFigure(str(len(design.vms) - len(others)), vms, FigureOrigin.TYPED),
         KeyFigure(
-            UNKNOWN if has_unknown_memory(design) else memory_text(memory), msg("total node memory"), FigureOrigin.TYPED
+            UNKNOWN if has_unknown_memory(design) else memory_text(memory),
+            msg("total server memory"),
+            FigureOrigin.TYPED,
         ),
     )
     if design.replica or is_plain_host(design):
         return figures
     mode = name_of_choice(design.cluster.quorum.mode)
-    quorum = msg("configured node votes; {mode}, {witness}", mode=mode, witness=witness)
+    quorum = msg("configured server votes; {mode}, {witness}", mode=mode, witness=witness)
     return *figures, KeyFigure(str(votes), quorum, FigureOrigin.TYPED)
 
 
@@ -165,7 +167,7 @@ def alt_text(design: Design) -> Text:
     sites = []
     for site in design.sites:
         name = site_text(site.name)
-        nodes = msg_n("{n} node", "{n} nodes", len(design.nodes_in(site.id)))
+        nodes = msg_n("{n} server", "{n} servers", len(design.nodes_in(site.id)))
         if design.arrays:
             arrays = msg_n("{n} array", "{n} arrays", len(design.arrays_in(site.id)))
             sites.append(msg("{site} with {nodes} and {arrays}", site=name, nodes=nodes, arrays=arrays))

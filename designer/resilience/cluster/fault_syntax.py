@@ -563,9 +563,9 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
     name = design.name_of(loss.id)
     match loss.kind:
         case LossKind.NODE:
-            return msg("node {name}", name=name)
+            return msg("server {name}", name=name)
         case LossKind.NODES:
-            return msg("all nodes of {site}", site=name)
+            return msg("all servers of {site}", site=name)
         case LossKind.ARRAY | LossKind.SITE | LossKind.SWITCH:
             return as_message(name)
         case LossKind.PATH:

@@ -11,9 +11,9 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.host_fit import Misfit, incompatibility
 
 LACKS = {
-    Misfit.MEMORY: msg("The remaining nodes do not have enough free memory."),
-    Misfit.PROCESSORS: msg("The remaining nodes have too few logical processors."),
-    Misfit.VERSION: msg("The remaining nodes do not accept the VM configuration version."),
+    Misfit.MEMORY: msg("The remaining servers do not have enough free memory."),
+    Misfit.PROCESSORS: msg("The remaining servers have too few logical processors."),
+    Misfit.VERSION: msg("The remaining servers do not accept the VM configuration version."),
 }
 
 

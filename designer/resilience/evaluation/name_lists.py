@@ -58,18 +58,18 @@ def _text(design: Design, node_ids: Sequence[str], *, first: _AllNodesPhrase, ot
         if count and count == total:
             counts.append((other if counts else first)(count, site.name))
         elif count:
-            counts.append(msg("{n} of {total} nodes of {site}", n=count, total=total, site=site.name))
+            counts.append(msg("{n} of {total} servers of {site}", n=count, total=total, site=site.name))
     return as_message(tuple(counts))
 
 
 def _all(n: int, site: str) -> Message:
-    return msg_n("the only node of {site}", "all {n} nodes of {site}", n, site=site)
+    return msg_n("the only server of {site}", "all {n} servers of {site}", n, site=site)
 
 
 def _all_opening(n: int, site: str) -> Message:
-    return msg_n("The only node of {site}", "All {n} nodes of {site}", n, site=site)
+    return msg_n("The only server of {site}", "All {n} servers of {site}", n, site=site)
 
 
 def _on_all(n: int, site: str) -> Message:
     """A separate text, because Czech needs the locative case after "on"."""
-    return msg_n("the one node of {site}", "the {n} nodes of {site}", n, site=site)
+    return msg_n("the one server of {site}", "the {n} servers of {site}", n, site=site)

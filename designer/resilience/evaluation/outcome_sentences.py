@@ -6,8 +6,8 @@
 from designer.base.texts import msg_n
 
 KEPT_DOWN = msg_n(
-    "{who} stays down until {resource} is repaired: the cluster has tried it on every node it is allowed to.",
-    "{who} stay down until {resource} is repaired: the cluster has tried it on every node it is allowed to.",
+    "{who} stays down until {resource} is repaired: the cluster has tried it on every server it is allowed to.",
+    "{who} stay down until {resource} is repaired: the cluster has tried it on every server it is allowed to.",
     0,
 )
 MIGRATED = msg_n(
@@ -21,8 +21,8 @@ UNREACHABLE = msg_n(
     0,
 )
 NO_SWITCH = msg_n(
-    "{who} is down until the network is repaired: forcing quorum on a node without a network does not help.",
-    "{who} are down until the network is repaired: forcing quorum on a node without a network does not help.",
+    "{who} is down until the network is repaired: forcing quorum on a server without a network does not help.",
+    "{who} are down until the network is repaired: forcing quorum on a server without a network does not help.",
     0,
 )
 LOCAL = msg_n(
@@ -127,8 +127,8 @@ FORCE_AND_CHECK = msg_n(
     0,
 )
 OUTAGE = msg_n(
-    "{who} is down until repair: no surviving node can reach a usable copy of its storage.",
-    "{who} are down until repair: no surviving node can reach a usable copy of their storage.",
+    "{who} is down until repair: no surviving server can reach a usable copy of its storage.",
+    "{who} are down until repair: no surviving server can reach a usable copy of their storage.",
     0,
 )
 NO_COPY = msg_n(

@@ -186,7 +186,7 @@ def _resiliency_wait_text(vms: tuple[VmVerdict, ...]) -> Message | None:
     if not held:
         return None
     return msg(
-        "The RTO includes {time} of waiting for unresponsive nodes (the resiliency period).",
+        "The RTO includes {time} of waiting for unresponsive servers (the resiliency period).",
         time=seconds_text(held / US_PER_S, 0),
     )
 
@@ -236,12 +236,12 @@ def _nodes_replicate(design: Design, vm: VmVerdict) -> bool:
 def _split_brain_text(design: Design, vm: VmVerdict) -> Message:
     if _nodes_replicate(design, vm):
         return msg(
-            "Nodes that lose quorum are assumed to write to the old source for some seconds without replication (split "
-            "brain); those writes are lost."
+            "Servers that lose quorum are assumed to write to the old source for some seconds without replication "
+            "(split brain); those writes are lost."
         )
     return msg(
-        "Nodes that lost quorum keep writing to the old side for some seconds (split brain): those writes are lost and "
-        "the copies diverge."
+        "Servers that lost quorum keep writing to the old side for some seconds (split brain): those writes are lost "
+        "and the copies diverge."
     )
 
 
@@ -252,8 +252,8 @@ def _unprotected_text(design: Design) -> Message | None:
         return None
     if all(kind.replicates_by_nodes for kind in kinds):
         return msg(
-            "Storage Replica has stopped: it needs a node with storage at each site, and the links between them. The "
-            "data is unprotected until it has caught up."
+            "Storage Replica has stopped: it needs a server with storage at each site, and the links between them. "
+            "The data is unprotected until it has caught up."
         )
     return msg("Replication has stopped: the data is unprotected until the pair is synchronized again.")
 
@@ -266,8 +266,8 @@ def _displaced_text(design: Design, touched: tuple[VmVerdict, ...]) -> Message |
     texts = []
     if restored:
         text = msg_n(
-            "{n} VM of lower priority is saved to free memory, and restored on another node: {vms}.",
-            "{n} VMs of lower priority are saved to free memory, and restored on other nodes: {vms}.",
+            "{n} VM of lower priority is saved to free memory, and restored on another server: {vms}.",
+            "{n} VMs of lower priority are saved to free memory, and restored on other servers: {vms}.",
             len(restored),
             vms=named(design, restored),
         )

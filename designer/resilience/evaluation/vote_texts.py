@@ -16,7 +16,7 @@ from designer.resilience.cluster.votes import (
 from designer.resilience.evaluation.name_lists import nodes_opening, nodes_text
 
 LAST_NODE_NEEDS_WITNESS = msg(
-    "The last voting node needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
+    "The last voting server needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
     "Windows Server 2012 R2; later versions are assumed to do the same."
 )
 
@@ -28,7 +28,7 @@ def quorum_text(design: Design, quorum: Quorum) -> Message | None:
     if not quorum.total:
         return msg("There are no quorum votes, so the cluster cannot start.")
     if not quorum.winners and not quorum.gathered:
-        counted = msg("No partition has quorum: no running node has a vote.")
+        counted = msg("No partition has quorum: no running server has a vote.")
     elif not quorum.winners:
         counted = msg(
             "No partition has quorum: {need} of {total} votes are needed, and no partition has more than {most} of "
@@ -67,7 +67,7 @@ def chance_text(design: Design, votes: Votes, groups: Iterable[Iterable[str]]) -
     if picked is None:
         return None
     return msg(
-        "This is not certain: the cluster picks the node that loses its vote in a tie-break, and {node} is assumed.",
+        "This is not certain: the cluster picks the server that loses its vote in a tie-break, and {node} is assumed.",
         node=design.name_of(picked),
     )
 

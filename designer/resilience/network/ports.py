@@ -15,7 +15,7 @@ MANAGEMENT_PORTS = msg(
 
 PURPOSES = {
     PortUse.HEARTBEAT: msg("Cluster heartbeat"),
-    PortUse.JOIN: msg("Cluster service, when a node joins"),
+    PortUse.JOIN: msg("Cluster service, when a server joins"),
     PortUse.RPC: msg("RPC endpoint mapper, for cluster management"),
     PortUse.NETBIOS: msg("NetBIOS name service"),
     PortUse.DYNAMIC: msg("Dynamic RPC ports"),

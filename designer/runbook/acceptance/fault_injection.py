@@ -37,8 +37,8 @@ _LOCAL_METHODS: Mapping[LossKind, Message] = {
 }
 """For arrays that do not replicate."""
 _WITNESS_METHODS: Mapping[WitnessKind, Message] = {
-    WitnessKind.DISK: msg("Unmap the witness disk from all nodes."),
-    WitnessKind.CLOUD: msg("Block HTTPS from all nodes to the storage account at the firewall."),
+    WitnessKind.DISK: msg("Unmap the witness disk from all servers."),
+    WitnessKind.CLOUD: msg("Block HTTPS from all servers to the storage account at the firewall."),
 }
 
 

@@ -50,14 +50,14 @@ _LIMITS = msg(
     factor=Decimal(_TOLERANCE, 1),
 )
 _STRETCHED_RULES = msg(
-    "Before each test, all nodes are up, all copies are in sync and all VMs are on their home nodes. "
-    "After each test, repair the failure, clear any quarantine and restore this state. During a test, a client writes "
-    "numbered records to a VM at each site that has VMs, which shows the outage and any lost write."
+    "Before each test, all servers are up, all copies are in sync and all VMs are on their home servers. After each "
+    "test, repair the failure, clear any quarantine and restore this state. During a test, a client writes numbered "
+    "records to a VM at each site that has VMs, which shows the outage and any lost write."
 )
 _LOCAL_RULES = msg(
-    "Before each test, all nodes are up and all VMs are on their home nodes. After each test, repair the failure, "
-    "clear any quarantine and restore this state. During a test, a client writes numbered records to a VM, which shows "
-    "the outage and any lost write."
+    "Before each test, all servers are up and all VMs are on their home servers. After each test, repair the failure, "
+    "clear any quarantine and restore this state. During a test, a client writes numbered records to a VM, which "
+    "shows the outage and any lost write."
 )
 RULES = sentences(_STRETCHED_RULES, _LIMITS)
 

@@ -206,7 +206,7 @@ class StretchedProcedures(DesignProcedures):
 
 def _emptying_title(design: Design, site: Site) -> Message:
     if services_nodes_in_turn(design):
-        return msg("Maintain the nodes of {site}", site=site.name)
+        return msg("Maintain the servers of {site}", site=site.name)
     return msg("Take {site} out of service", site=site.name)
 
 
@@ -221,7 +221,7 @@ def _nothing_to_move(design: Design) -> RunbookProcedure:
         why = msg("The design has no VMs, so migration, failover and failback do not apply.")
     else:
         why = msg(
-            "Only one site has nodes: its VMs cannot be migrated to another site or recovered after a site failure."
+            "Only one site has servers: its VMs cannot be migrated to another site or recovered after a site failure."
         )
     return RunbookProcedure("Move", msg("Migration, failover and failback"), (why,))
 

@@ -138,9 +138,9 @@ def _features_step(design: Design, dialect: Dialect) -> RunbookStep:
         return RunbookStep(msg("Install Hyper-V"), (cmdlets.add_hyper_v(dialect),), seen=installed)
     replicas = bool(replica_volumes(design))
     return RunbookStep(
-        msg("Install Hyper-V, failover clustering and Storage Replica on every node")
+        msg("Install Hyper-V, failover clustering and Storage Replica on every server")
         if replicas
-        else msg("Install Hyper-V and failover clustering on every node"),
+        else msg("Install Hyper-V and failover clustering on every server"),
         (cmdlets.add_features(dialect, replica=replicas),),
         seen=msg("The features are installed on {nodes} and still present after a restart.", nodes=_names(design)),
     )
@@ -161,7 +161,7 @@ def _cluster_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
 
 
 def _validation_step(design: Design) -> RunbookStep:
-    title = msg("Validate the nodes")
+    title = msg("Validate the servers")
     documented = msg("The validation report shows no failures, and any skipped tests are documented.")
     if commands := tuple(command for kind in storage_steps(design) if (command := kind.validation(design))):
         return RunbookStep(title, commands, seen=documented)
@@ -172,7 +172,7 @@ def _validation_step(design: Design) -> RunbookStep:
             seen=msg("The validation report shows no failures, and includes the storage tests."),
             notes=(msg("The storage tests interrupt access to the shared disks, so nothing may be using them."),),
         )
-    skipped = msg("Storage tests may be skipped if the nodes at the two sites do not share disks.")
+    skipped = msg("Storage tests may be skipped if the servers at the two sites do not share disks.")
     return RunbookStep(title, (cmdlets.validate(design.nodes),), seen=documented, notes=(skipped,))
 
 
@@ -185,10 +185,10 @@ def _conditions(design: Design, mirrors: tuple[Mirrors, ...]) -> Iterator[Messag
     for kind in storage_steps(design):
         yield from kind.prerequisites(design)
     for agent in dict.fromkeys(_AGENTS[mirror.tool] for mirror in mirrors if mirror.tool in _AGENTS):
-        yield msg("{agent} is installed on every node and can reach the arrays.", agent=agent)
-    yield msg("Drive letters and mount points are the same on every node.")
+        yield msg("{agent} is installed on every server and can reach the arrays.", agent=agent)
+    yield msg("Drive letters and mount points are the same on every server.")
     if design.arrays and not mirrored_volumes(design) and any(node.hbas > 1 for node in design.nodes):
-        yield msg("Multipathing works on every node.")
+        yield msg("Multipathing works on every server.")
 
 
 def _quorum_step(design: Design, dialect: Dialect) -> RunbookStep:
@@ -206,7 +206,7 @@ def _quorum_step(design: Design, dialect: Dialect) -> RunbookStep:
     if non_voting:
         commands.append(cmdlets.take_votes(non_voting))
         if dialect is Dialect.W2008R2:
-            notes.append(msg("Removing a vote requires hotfix KB2494036 on every node."))
+            notes.append(msg("Removing a vote requires hotfix KB2494036 on every server."))
     if dialect.knows_hyper_v_cmdlets and not design.cluster.quorum.dynamic:
         commands.append(cmdlets.keep_votes_static())
     core_site = design.cluster.quorum.core_group_site
@@ -243,8 +243,9 @@ def _site_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
 def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     if dialect is Dialect.W2016:
         why = msg(
-            "By default, Windows migrates VMs off busy nodes when a node joins and every 30 minutes. The procedures "
-            "and the simulation assume that it does not. Check Dynamic Optimization too if VMM manages the cluster."
+            "By default, Windows migrates VMs off busy servers when a server joins and every 30 minutes. The "
+            "procedures and the simulation assume that it does not. Check Dynamic Optimization too if VMM manages the "
+            "cluster."
         )
         yield RunbookStep(msg("Turn off VM load balancing"), (cmdlets.stop_balancing(),), notes=(why,))
     yield from networks.network_steps(design, dialect)
@@ -263,7 +264,7 @@ def _quorum_exit_criteria(design: Design, non_voting: tuple[str, ...]) -> Messag
     if has_unknown_witness(design):
         shown = msg("The witness, if there is one, is online.")
     if not non_voting:
-        return msg("{witness} Every node has a vote.", witness=shown)
+        return msg("{witness} Every server has a vote.", witness=shown)
     return msg_n(
         "{witness} {nodes} has no vote.",
         "{witness} {nodes} have no vote.",
@@ -316,7 +317,7 @@ def _enabler_step(design: Design) -> Iterator[RunbookStep]:
                 "Install {product} {version} on {nodes}.", product=product, version=settings.version, nodes=nodes or "–"
             ),
             msg("In CE Manager, select the cluster {cluster}.", cluster=design.cluster.name),
-            msg("Run storage discovery on all nodes."),
+            msg("Run storage discovery on all servers."),
             msg("Enable the groups of all roles.")
             if len(enabled) == len(design.groups)
             else msg("Enable these groups: {groups}.", groups=tuple(group.name for group in enabled)),

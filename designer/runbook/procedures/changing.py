@@ -112,7 +112,7 @@ def _repair_servers(step: PlanStep, _dialect: Dialect) -> _Steps:
 
 def _repair_witness(step: PlanStep, _dialect: Dialect) -> _Steps:
     starting = RunbookCommand("Start-ClusterResource -Name (Get-ClusterQuorum).QuorumResource.Name")
-    reachable = msg("First make sure that every node reaches the witness, and that the cluster may write to it.")
+    reachable = msg("First make sure that every server reaches the witness, and that the cluster may write to it.")
     yield replace(_main(step, starting, checks=[SHOW_WITNESS]), points=(reachable,))
 
 
@@ -372,7 +372,7 @@ def _hardware_work(step: PlanStep, node: Node, dialect: Dialect) -> RunbookStep:
         msg("Work on {node}", node=node.name),
         _site_commands(step.after, dialect) if is_moved else (),
         points=tuple(points),
-        seen=msg("The work is done, and the node has rejoined the cluster."),
+        seen=msg("The work is done, and the server has rejoined the cluster."),
     )
 
 
@@ -394,7 +394,7 @@ def _reinstallation(design: Design, node: Node, dialect: Dialect) -> _Steps:
         _joining(design, [node], dialect),
         (cmdlets.show_nodes(),),
         points=(msg("Move its VMs back to it."),),
-        runs_on=msg("a node that has the newest Windows version"),
+        runs_on=msg("a server that has the newest Windows version"),
     )
     yield from wait_for_copies(design, dialect)
 

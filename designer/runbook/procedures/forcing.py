@@ -53,11 +53,11 @@ def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
             msg("Choose the site that continues"),
             seen=msg("The incident lead has chosen a site and recorded the time."),
             points=(
-                msg("Staff at both sites confirm that no node is Up and that no VM is running."),
-                msg("The missing nodes, links or witness cannot be restored soon enough."),
-                msg("The chosen site has running nodes, and the storage of the VMs that are to run there."),
+                msg("Staff at both sites confirm that no server is Up and that no VM is running."),
+                msg("The missing servers, links or witness cannot be restored soon enough."),
+                msg("The chosen site has running servers, and the storage of the VMs that are to run there."),
                 *((IN_SYNC_OR_ACCEPTED,) if copies_any_data(design) else ()),
-                msg("Nodes that cannot reach this site are powered off, or their Cluster service is disabled."),
+                msg("Servers that cannot reach this site are powered off, or their Cluster service is disabled."),
             ),
             notes=(msg("Quorum that is forced at both sites causes split brain and data divergence."),),
             time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
@@ -65,7 +65,9 @@ def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
             is_condition=True,
         ),
         *forcing_steps(
-            dialect, msg("one running node of the chosen site"), msg("Every node that can reach the chosen site is Up.")
+            dialect,
+            msg("one running server of the chosen site"),
+            msg("Every server that can reach the chosen site is Up."),
         ),
     )
     return RunbookProcedure("Quorum", FORCE_QUORUM, (WHEN_QUORUM,), steps)
@@ -74,21 +76,21 @@ def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
 def forcing_steps(dialect: Dialect, first_node: Message, joined: Message) -> tuple[RunbookStep, ...]:
     """Force quorum on ``first_node``, then start the other nodes until ``joined`` is seen."""
     force = RunbookStep(
-        msg("Force quorum on one node"),
+        msg("Force quorum on one server"),
         (cmdlets.force_local_quorum(dialect),),
-        seen=msg("Get-ClusterNode shows this node as Up."),
+        seen=msg("Get-ClusterNode shows this server as Up."),
         notes=(msg("Its copy of the cluster configuration becomes authoritative."),),
         runs_on=first_node,
         is_condition=True,
     )
     notes = (
         *cmdlets.joining_notes(dialect),
-        msg("After the repair, enable the Cluster service of each returning node and start it likewise."),
+        msg("After the repair, enable the Cluster service of each returning server and start it likewise."),
         msg("If VMs stay off, continue with “{procedure}”.", procedure=FORCE_STORAGE),
     )
     checks = (cmdlets.show_nodes(), _GROUPS)
     join = RunbookStep(
-        msg("Join the other running nodes"), (cmdlets.join_locally(dialect),), checks, joined, notes=notes
+        msg("Join the other running servers"), (cmdlets.join_locally(dialect),), checks, joined, notes=notes
     )
     return force, join
 
@@ -109,7 +111,7 @@ def storage_procedure(design: Design, ends: SitePair, dialect: Dialect) -> Runbo
         msg("All other VMs are Online and accessible to their users.")
         if spared
         else msg("Every VM is Online and accessible to its users."),
-        points=(msg("First move each role whose node cannot write to its storage, with Move-ClusterGroup."),),
+        points=(msg("First move each role whose server cannot write to its storage, with Move-ClusterGroup."),),
         notes=(by_hand,) if spared else (),
     )
     if not forcing:

@@ -40,7 +40,7 @@ from designer.runbook.tiers import in_tier_order, order_note
 from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at, copy_check_ms, promotion_of
 from designer.runbook.timing.waits import groups_wait, nodes_wait
 
-_IF_STOPPED_EVERYWHERE = msg("If no node is Up at either site, continue with “{procedure}”.", procedure=FORCE_QUORUM)
+_IF_STOPPED_EVERYWHERE = msg("If no server is Up at either site, continue with “{procedure}”.", procedure=FORCE_QUORUM)
 _LOST = {
     DataLoss.SECONDS: msg("The last few seconds of writes may be lost."),
     DataLoss.SINCE_SUSPEND: msg("Everything written since replication stopped is lost."),
@@ -104,7 +104,7 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
     repaired = RunbookStep(
         msg("Restore the inter-site links"),
         checks=(cmdlets.show_nodes(),),
-        seen=msg("Every node is Up."),
+        seen=msg("Every server is Up."),
         points=tuple(msg("{line} is up.", line=line) for line in links),
         owner=StaffRole.NETWORK,
         wait=nodes_wait(design.nodes),
@@ -163,7 +163,7 @@ def _declare(design: Design, ends: SitePair, loss: RehearsedFailure) -> RunbookS
         ),
         points=(
             msg("The site is not expected to recover soon enough to wait for it."),
-            msg("Its nodes cannot restart automatically and write to the old copy."),
+            msg("Its servers cannot restart automatically and write to the old copy."),
             msg("The incident lead has declared the disaster and recorded the time."),
         ),
         notes=(risk, *_deadline(design, loss)),
@@ -202,7 +202,7 @@ def _confirm_partition(design: Design, ends: SitePair, loss: RehearsedFailure) -
     ]
     if loss.verdict.quorum.is_race:
         notes.append(
-            msg("Either site may have won the witness. The cluster is running at the site whose nodes are Up.")
+            msg("Either site may have won the witness. The cluster is running at the site whose servers are Up.")
         )
         if any(verdict.is_manual for _, verdict in loss.verdict.branches):
             notes.append(msg("If VMs wait for storage there, first run “{procedure}”.", procedure=FORCE_STORAGE))
@@ -219,12 +219,12 @@ def _confirm_partition(design: Design, ends: SitePair, loss: RehearsedFailure) -
     return RunbookStep(
         msg("Confirm that only the links have failed"),
         checks=(cmdlets.show_nodes(),) if loss.forced_on is None else (),  # without quorum, the cmdlet fails
-        seen=msg("Staff at each site confirm that its nodes and arrays are healthy.")
+        seen=msg("Staff at each site confirm that its servers and arrays are healthy.")
         if design.arrays
-        else msg("Staff at each site confirm that its nodes are healthy."),
+        else msg("Staff at each site confirm that its servers are healthy."),
         points=(
-            msg("{site} has power and its nodes are running.", site=ends.home.name),
-            msg("{site} has power and its nodes are running.", site=ends.other.name),
+            msg("{site} has power and its servers are running.", site=ends.home.name),
+            msg("{site} has power and its servers are running.", site=ends.other.name),
             *_routes_down(design),
         ),
         notes=tuple(notes),

@@ -35,9 +35,9 @@ from designer.runbook.steps import (
 )
 from designer.runbook.timing.waits import resync_wait
 
-NODE = ScriptParameter("NodeName", msg("name of the node to maintain"))
-MAINTAIN = msg("Maintain a node")
-WHEN_MAINTAIN = msg("For updates and repairs, one node at a time.")
+NODE = ScriptParameter("NodeName", msg("name of the server to maintain"))
+MAINTAIN = msg("Maintain a server")
+WHEN_MAINTAIN = msg("For updates and repairs, one server at a time.")
 _NAME = f"${NODE.name}"
 _GROUPS = RunbookCommand("Get-ClusterGroup")
 
@@ -63,7 +63,7 @@ def local_maintenance(design: Design, dialect: Dialect, repair: Sequence[Runbook
 def host_maintenance(design: Design) -> RunbookProcedure:
     """Build the procedure for a site's single host, whose VMs have nowhere to go."""
     step = RunbookStep(
-        msg("Maintain the node"),
+        msg("Maintain the server"),
         seen=msg("Every VM is running."),
         points=(
             msg("The users have agreed to the downtime."),
@@ -93,7 +93,7 @@ def stretched_maintenance(design: Design, dialect: Dialect) -> RunbookProcedure:
 
 def health_step(design: Design) -> RunbookStep:
     step = RunbookStep(
-        msg("Check cluster health"), checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up."), is_condition=True
+        msg("Check cluster health"), checks=(cmdlets.show_nodes(),), seen=msg("Every server is Up."), is_condition=True
     )
     return with_witness_check(design, step)
 
@@ -147,12 +147,12 @@ def _on_each(nodes: Iterable[Node], kind: ActionKind) -> NodeActions:
 def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node], name: str = _NAME) -> RunbookStep:
     drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
     checks = [_GROUPS]
-    seen = msg("The node is Paused and runs no VM.")
+    seen = msg("The server is Paused and runs no VM.")
     if any(lun.csv for lun in design.luns):
         checks.append(cmdlets.show_shared_volumes())
         seen = sentences(seen, msg("It owns no Cluster Shared Volume of a running VM; move any that is left."))
     return RunbookStep(
-        msg("Drain the node"),
+        msg("Drain the server"),
         (RunbookCommand(f"Suspend-ClusterNode -Name {name}{drain}"),),
         tuple(checks),
         seen,
@@ -162,13 +162,14 @@ def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node], name: str = 
 
 
 def _drain_notes(design: Design) -> Iterator[Message]:
-    yield msg("Run this procedure on another node. First shut down any VM that no other node can run.")
+    yield msg("Run this procedure on another server. First shut down any VM that no other server can run.")
     if roles := tuple(vm.name for vm in design.vms if not vm.is_vm):
         yield msg("These roles are offline while they move: {roles}.", roles=roles)
     alone = only_nodes(design)
     for node in alone:
         yield msg(
-            "{node} is the only node at {site}: its VMs must leave, and nothing can fail over there until it is back.",
+            "{node} is the only server at {site}: its VMs must leave, and nothing can fail over there until it is "
+            "back.",
             node=node.name,
             site=design.name_of(node.site),
         )
@@ -179,12 +180,12 @@ def _drain_notes(design: Design) -> Iterator[Message]:
 
 def _work_and_resume(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield from enter_maintenance_mode(design, design.nodes, _NAME)
-    starting = () if design.cluster.auto_start else (msg("After a restart, start the node's Cluster service."),)
+    starting = () if design.cluster.auto_start else (msg("After a restart, start the server's Cluster service."),)
     yield RunbookStep(
-        msg("Maintain the node"),
-        seen=msg("The work is done, and the node has rejoined the cluster."),
+        msg("Maintain the server"),
+        seen=msg("The work is done, and the server has rejoined the cluster."),
         points=starting,
-        runs_on=msg("the drained node"),
+        runs_on=msg("the drained server"),
         node_actions=_on_each(design.nodes, ActionKind.SHUTDOWN),
     )
     yield from leave_maintenance_mode(design, design.nodes, _NAME)
@@ -194,10 +195,10 @@ def _work_and_resume(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
 def _resume(dialect: Dialect, nodes: Iterable[Node], name: str) -> RunbookStep:
     back = " -Failback Immediate" if dialect.knows_hyper_v_cmdlets else ""
     return RunbookStep(
-        msg("Resume the node"),
+        msg("Resume the server"),
         (RunbookCommand(f"Resume-ClusterNode -Name {name}{back}"),),
         (cmdlets.show_nodes(),),
-        msg("Every node is Up."),
+        msg("Every server is Up."),
         points=() if back else (msg("Then live migrate its VMs back in Failover Cluster Manager."),),
         node_actions=_on_each(nodes, ActionKind.RESUME),
     )

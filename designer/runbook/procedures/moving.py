@@ -52,7 +52,7 @@ def planned_migration_procedure(
     if roles := tuple(move.vm.name for move in moves.each if not move.vm.is_vm):
         about = sentences(about, msg("These roles are offline while they move: {roles}.", roles=roles))
     if services_nodes_in_turn(design):
-        in_turn = msg("After the move, each node is paused, serviced and resumed in turn; they are never all off.")
+        in_turn = msg("After the move, each server is paused, serviced and resumed in turn; they are never all off.")
         about = sentences(about, in_turn)
     kinds = storage_steps(design)
     before = [step for kind in kinds for step in kind.before_move(design, ends.home, ends.other)]
@@ -93,7 +93,7 @@ def _check(design: Design, dialect: Dialect) -> RunbookStep:
     return RunbookStep(
         msg("Check cluster health"),
         checks=(cmdlets.show_nodes(), *words.commands),
-        seen=sentences(msg("Every node is Up."), storage.in_sync(design, design.luns) if mirrors else None),
+        seen=sentences(msg("Every server is Up."), storage.in_sync(design, design.luns) if mirrors else None),
         points=words.points,
         notes=words.notes,
         is_condition=True,
@@ -181,21 +181,21 @@ def _quorum_note(design: Design, site: Site) -> Message:
     """Say whether the site can be switched off, once the votes have been adjusted."""
     if survives_outage(design, site):
         return msg(
-            "The cluster retains quorum without this site. To switch it off, shut down the nodes one at a time, then "
-            "the storage, and last the network and whatever else runs there. Start them in the reverse order."
+            "The cluster retains quorum without this site. To switch it off, shut down the servers one at a time, "
+            "then the storage, and last the network and whatever else runs there. Start them in the reverse order."
         )
     if survives_node_shutdowns(design, site):
         return msg(
-            "The nodes can be shut down one at a time, but the witness must stay on: without it, the cluster would "
+            "The servers can be shut down one at a time, but the witness must stay on: without it, the cluster would "
             "lose quorum and every VM would stop. To switch the whole site off, first move the witness elsewhere."
         )
-    return msg("Do not shut down all of these nodes: the cluster would lose quorum and every VM would stop.")
+    return msg("Do not shut down all of these servers: the cluster would lose quorum and every VM would stop.")
 
 
 def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[RehearsedMove, ...]) -> RunbookStep:
     nodes = design.nodes_in(ends.home.id)
     return RunbookStep(
-        msg("Pause the nodes of {site}", site=ends.home.name),
+        msg("Pause the servers of {site}", site=ends.home.name),
         (cmdlets.pause(nodes, dialect, may_drain=not backup_names(design, _staying(design, ends.home, moves))),),
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Paused.", "{nodes} are Paused.", len(nodes), nodes=tuple(node.name for node in nodes)),
@@ -275,10 +275,10 @@ def _after_resuming(design: Design, site: Site, steps: Sequence[RunbookStep]) ->
         waiting, *others = steps
         return replace(waiting, actions=(resuming, *waiting.actions)), *others
     resume = RunbookStep(
-        msg("Resume paused nodes"),
+        msg("Resume paused servers"),
         (cmdlets.resume(),),
         (cmdlets.show_nodes(),),
-        msg("Every node is Up."),
+        msg("Every server is Up."),
         actions=(resuming,),
     )
     return resume, *steps
@@ -377,7 +377,9 @@ def _caught_up(design: Design, back: Return) -> Message:
 def health_check_step(design: Design) -> RunbookStep:
     """Build the final health check of a failback."""
     title = msg("Verify that normal operation is restored")
-    return with_witness_check(design, RunbookStep(title, checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")))
+    return with_witness_check(
+        design, RunbookStep(title, checks=(cmdlets.show_nodes(),), seen=msg("Every server is Up."))
+    )
 
 
 def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep:
@@ -391,10 +393,10 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Up.", "{nodes} are Up.", len(names), nodes=names),
         notes=(
-            msg("If only the storage failed, the nodes are still Up: repair it, and leave them running."),
+            msg("If only the storage failed, the servers are still Up: repair it, and leave them running."),
             msg(
-                "A node that is down must join the running cluster, not form a new one. The Cluster service starts "
-                "with Windows, so keep such a node powered off until it can reach the other site."
+                "A server that is down must join the running cluster, not form a new one. The Cluster service starts "
+                "with Windows, so keep such a server powered off until it can reach the other site."
             ),
             *cmdlets.joining_notes(dialect),
         ),

@@ -39,7 +39,7 @@ from designer.runbook.steps import (
 from designer.runbook.timing.waits import nodes_wait
 
 SHUTDOWN = msg("Shut down the cluster")
-WHEN_SHUTDOWN = msg("Before all nodes must be powered off. Every VM stops.")
+WHEN_SHUTDOWN = msg("Before all servers must be powered off. Every VM stops.")
 COLD_START = msg("Cold start")
 WHEN_COLD_START = msg("After a full shutdown.")
 
@@ -129,18 +129,18 @@ def _stop_cluster(design: Design) -> Iterator[RunbookStep]:
     yield RunbookStep(
         msg("Stop the cluster"),
         (RunbookCommand("Stop-Cluster -Force", _SOURCES),),
-        seen=msg("The Cluster service is stopped on every node."),
-        notes=(msg("Do not drain or shut down the nodes one by one instead: their storage would fail over."),),
+        seen=msg("The Cluster service is stopped on every server."),
+        notes=(msg("Do not drain or shut down the servers one by one instead: their storage would fail over."),),
         is_condition=True,
     )
 
 
 def _power_off(design: Design) -> Iterator[RunbookStep]:
     yield RunbookStep(
-        msg("Disable the Cluster service, then shut down the nodes"),
+        msg("Disable the Cluster service, then shut down the servers"),
         (_startup_type("Disabled"),),
-        seen=msg("Every node is powered off."),
-        notes=(msg("The cluster then cannot start before all nodes and their storage are back."),),
+        seen=msg("Every server is powered off."),
+        notes=(msg("The cluster then cannot start before all servers and their storage are back."),),
         runs_on=EVERY_NODE,
         is_condition=True,
     )
@@ -199,11 +199,11 @@ def _power_on(design: Design) -> Iterator[RunbookStep]:
     if local := tuple(vm.name for vm in name_servers(design) if design.group_of(vm.id) is None):
         points.append(msg("Start the domain controllers and DNS servers that are not clustered: {vms}.", vms=local))
     if any(has_enabler(design, group) for group in design.groups):
-        points.append(msg("The Cluster Enabler service runs on every node."))
+        points.append(msg("The Cluster Enabler service runs on every server."))
     yield RunbookStep(
-        msg("Start all nodes, then enable the Cluster service"),
+        msg("Start all servers, then enable the Cluster service"),
         (_startup_type("Automatic" if design.cluster.auto_start else "Manual"),),
-        seen=msg("Every node is running, has the right time, and reaches the others and its storage."),
+        seen=msg("Every server is running, has the right time, and reaches the others and its storage."),
         points=tuple(points),
         is_condition=True,
         runs_on=EVERY_NODE,
@@ -216,19 +216,19 @@ def _startup_type(kind: str) -> RunbookCommand:
 
 def _start_cluster(design: Design) -> RunbookStep:
     """The name of a stopped cluster is offline, so Start-Cluster needs that of a node (S60)."""
-    notes = [msg("Use “{procedure}” only if too many nodes cannot be started.", procedure=FORCE_QUORUM)]
+    notes = [msg("Use “{procedure}” only if too many servers cannot be started.", procedure=FORCE_QUORUM)]
     if not _needs_directory(design) and not design.cluster.name_services_outside:
         notes.append(
             msg(
-                "If no domain controller runs yet, instead start the Cluster service on "
-                "each node as a local administrator."
+                "If no domain controller runs yet, instead start the Cluster service on each server as a local "
+                "administrator."
             )
         )
     return RunbookStep(
         msg("Start the cluster"),
         (RunbookCommand(f"Start-Cluster -Name {quoted(design.nodes[0].name)}", _SOURCES),),
         (cmdlets.show_nodes(),),
-        msg("Every node is Up."),
+        msg("Every server is Up."),
         points=tuple(_directory_condition(design)),
         notes=tuple(notes),
         wait=nodes_wait(design.nodes),

@@ -56,7 +56,7 @@ def prefer_other_site(
         goes_with_its_vms = lun.id in mirrored and lun.id in used
         if goes_with_its_vms or kind_of(design, lun).reverses_automatically(design, lun):
             volumes.append(lun)
-    why = msg("Otherwise Windows may move them back before the failback, when a node rejoins or after a cold start.")
+    why = msg("Otherwise Windows may move them back before the failback, when a server rejoins or after a cold start.")
     yield from _step(design, volumes, groups, ends.other, why=why)
 
 

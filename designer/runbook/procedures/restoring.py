@@ -37,10 +37,12 @@ def restore_procedure(design: Design) -> Iterator[RunbookProcedure]:
     )
     rebuild = RunbookStep(
         msg("Rebuild the volumes"),
-        seen=msg("The nodes that will run the VMs have enough free memory and disk space."),
+        seen=msg("The servers that will run the VMs have enough free memory and disk space."),
         points=(
             msg("Repair or replace the lost hardware, unless the rest has room."),
-            msg("Repeat the build steps for the lost nodes and volumes only. Never format a volume that has survived."),
+            msg(
+                "Repeat the build steps for the lost servers and volumes only. Never format a volume that has survived."
+            ),
         ),
         owner=StaffRole.STORAGE,
         is_condition=True,
@@ -72,13 +74,13 @@ def restore_procedure(design: Design) -> Iterator[RunbookProcedure]:
 
 def _directory_step(design: Design) -> RunbookStep:
     """The domain comes before the rebuild, in which the nodes join it and form the cluster."""
-    notes = [msg("Reinstalled nodes must join the domain. If a trusted domain controller still runs, only check it.")]
+    notes = [msg("Reinstalled servers must join the domain. If a trusted domain controller still runs, only check it.")]
     if names := tuple(vm.name for vm in name_servers(design)):
         notes.append(msg("Domain controllers and DNS servers in this design: {vms}.", vms=names))
     points = [
         msg(
-            "Prepare a clean, unclustered Hyper-V host with a local disk, and sign in as its local administrator. "
-            "A reinstalled node will do, but do not use the cluster's storage."
+            "Prepare a clean, unclustered Hyper-V host with a local disk, and sign in as its local administrator. A "
+            "reinstalled server will do, but do not use the cluster's storage."
         )
     ]
     if names and has_key_protectors(design):
@@ -91,7 +93,7 @@ def _directory_step(design: Design) -> RunbookStep:
     )
     return RunbookStep(
         msg("Restore a domain controller if none survives"),
-        seen=msg("A domain controller and a DNS server answer on the nodes' network."),
+        seen=msg("A domain controller and a DNS server answer on the servers' network."),
         points=tuple(points),
         notes=tuple(notes),
         runs_on=msg("a host outside the cluster"),
@@ -103,7 +105,7 @@ def _certificate_step(design: Design) -> Iterator[RunbookStep]:
     if has_key_protectors(design):
         yield RunbookStep(
             msg("Import the guardian certificates"),
-            seen=msg("Every node holds the certificates that were saved during the build, if there were any."),
+            seen=msg("Every server holds the certificates that were saved during the build, if there were any."),
             points=(IMPORT_CERTIFICATES,),
             notes=(msg("A VM with a virtual TPM or encrypted migration needs them to start."),),
             references=("S531",),
@@ -114,8 +116,8 @@ def _certificate_step(design: Design) -> Iterator[RunbookStep]:
 
 def _encryption_note(design: Design) -> Message:
     advice = msg(
-        "After ransomware, first isolate the nodes and the backups, clean or reinstall the nodes, and change "
-        "the passwords. Choose a restore point from before the attack, and check it off the network."
+        "After ransomware, first isolate the servers and the backups, clean or reinstall the servers, and change the "
+        "passwords. Choose a restore point from before the attack, and check it off the network."
     )
     attack = attack_on(design)
     return sentences(advice, attack.sentence if attack else None)

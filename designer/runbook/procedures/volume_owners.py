@@ -57,7 +57,7 @@ def _step(
         msg("Move the Cluster Shared Volumes to {site}", site=site.name),
         (cmdlets.move_volumes({lun.name: owners[lun.id] for lun in volumes}),),
         (cmdlets.show_shared_volumes(),),
-        msg("Nodes at {site} own these volumes.", site=site.name),
+        msg("Servers at {site} own these volumes.", site=site.name),
         notes=tuple(_affinity_notes(site, away)) if is_followed else (),
         references=SOURCES if is_followed else (),
         is_condition=is_followed,
@@ -67,7 +67,7 @@ def _step(
 def _affinity_notes(site: Site, away: tuple[str, ...]) -> Iterator[Message]:
     yield msg(
         "Within minutes, Windows migrates a running VM to the site that owns its volume. Skip the move of a VM that "
-        "is already on its target node."
+        "is already on its target server."
     )
     if away:
         yield msg(

@@ -36,8 +36,8 @@ Weights = dict[str, int]
 _SOURCES = ("S42", "S45")
 _SHOW_VOTES = show_votes()
 _NEVER_BACK = msg(
-    "Windows never gives a removed vote back. Without this step, the failure of one voting node can stop the cluster "
-    "although other nodes are healthy."
+    "Windows never gives a removed vote back. Without this step, the failure of one voting server can stop the "
+    "cluster although other servers are healthy."
 )
 
 
@@ -87,10 +87,10 @@ def lend_vote(design: Design, name: str) -> Iterator[RunbookStep]:
         return
     notes = [*_lending_notes(design, changes)]
     if len(changes) < len(design.nodes):
-        notes.append(msg("For any other node, the step changes nothing."))
+        notes.append(msg("For any other server, the step changes nothing."))
     notes += dict.fromkeys(note for weights in changes.values() for note in _hotfix_note(design, weights))
     yield RunbookStep(
-        msg("Lend the node's vote"),
+        msg("Lend the server's vote"),
         (_by_node(design, changes, name),),
         (_SHOW_VOTES,),
         notes=tuple(notes),
@@ -118,7 +118,7 @@ def quorum_warning(design: Design) -> Iterator[Message]:
     names = tuple(node.name for node in needed)
     if names:
         yield msg_n(
-            "Without {nodes}, the cluster can lose quorum. Plan downtime for all VMs before you restart this node.",
+            "Without {nodes}, the cluster can lose quorum. Plan downtime for all VMs before you restart this server.",
             "Without one of {nodes}, the cluster can lose quorum. Plan downtime for all VMs before you restart one.",
             len(names),
             nodes=names,
@@ -258,14 +258,14 @@ def _lending_notes(design: Design, changes: Mapping[str, Weights]) -> Iterator[M
             standing_in.append((stand_in.name, node.name))
             continue
         if 1 in weights.values():
-            yield msg("While {node} is maintained, every other node gets a vote.", node=node.name)
+            yield msg("While {node} is maintained, every other server gets a vote.", node=node.name)
         if node.id in weights:
             giving_up.append(node.name)
     for stand_in_name, names in multimap(standing_in).items():
         yield msg("{node} stands in for {nodes}, so the site keeps its votes.", node=stand_in_name, nodes=tuple(names))
     if giving_up:
         yield msg(
-            "The cluster would stop without the vote of a node that is off, so that vote is removed first: {nodes}.",
+            "The cluster would stop without the vote of a server that is off, so that vote is removed first: {nodes}.",
             nodes=tuple(giving_up),
         )
 
@@ -274,7 +274,7 @@ def _hotfix_note(design: Design, weights: Weights) -> Iterator[Message]:
     """Build has named the hotfix if the design itself removes a vote."""
     is_first_removal = 0 in weights.values() and all(node.votes for node in design.nodes)
     if is_first_removal and not {Era.W2008R2, Era.W2008R2SP1}.isdisjoint(design.eras):
-        yield msg("Removing a vote requires hotfix KB2494036 on every node.")
+        yield msg("Removing a vote requires hotfix KB2494036 on every server.")
 
 
 def _designed_votes(design: Design) -> Message:
@@ -283,8 +283,8 @@ def _designed_votes(design: Design) -> Message:
 
 def _silent_text(names: tuple[str, ...]) -> Message:
     if not names:
-        return msg("NodeWeight is 1 on every node.")
-    return msg("NodeWeight is 0 on {nodes}, and 1 on every other node.", nodes=names)
+        return msg("NodeWeight is 1 on every server.")
+    return msg("NodeWeight is 0 on {nodes}, and 1 on every other server.", nodes=names)
 
 
 def _node_actions(changes: Mapping[str, Weights]) -> NodeActions:

@@ -81,34 +81,37 @@ def _node_failure(
     verify = RunbookStep(
         msg("Verify that the VMs are running"),
         checks=(cmdlets.show_nodes(), _GROUPS),
-        seen=msg("The failed node's VMs run on the other nodes."),
+        seen=msg("The failed server's VMs run on the other servers."),
         notes=(automatic, *cautions.after_restart),
     )
     restart = RunbookStep(
-        msg("Repair the node and start it"), checks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")
+        msg("Repair the server and start it"), checks=(cmdlets.show_nodes(),), seen=msg("Every server is Up.")
     )
     steps = (verify, restart, *repair)
     time_us = worst.outage_us if worst else None
-    return RunbookProcedure("Node", msg("A node fails"), (msg("When a node is Down."),), steps, time_us or None)
+    return RunbookProcedure("Node", msg("A server fails"), (msg("When a server is Down."),), steps, time_us or None)
 
 
 def _quorum(design: Design, dialect: Dialect, cautions: StandbyCautions) -> RunbookProcedure:
     steps = (
         RunbookStep(
             msg("Decide to force quorum"),
-            seen=msg("The incident lead has chosen a node and recorded the time."),
+            seen=msg("The incident lead has chosen a server and recorded the time."),
             points=(
-                msg("No node of this cluster is Up, and the missing nodes or witness cannot be restored soon enough."),
-                msg("Nodes that cannot reach the chosen one are powered off, or their Cluster service is disabled."),
+                msg(
+                    "No server of this cluster is Up, and the missing servers or witness cannot be restored soon "
+                    "enough."
+                ),
+                msg("Servers that cannot reach the chosen one are powered off, or their Cluster service is disabled."),
                 *cautions.before_forcing,
             ),
             time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
             owner=StaffRole.LEAD,
             is_condition=True,
         ),
-        *forcing_steps(dialect, msg("the chosen node"), msg("Every node that can reach the chosen one is Up.")),
+        *forcing_steps(dialect, msg("the chosen server"), msg("Every server that can reach the chosen one is Up.")),
     )
-    about = msg("When a cluster has stopped for lack of votes, but some of its nodes and its storage work.")
+    about = msg("When a cluster has stopped for lack of votes, but some of its servers and its storage work.")
     notes = (note for it in each_cluster(design) for kind in storage_steps(it) for note in kind.quorum_notes)
     return RunbookProcedure("Quorum", FORCE_QUORUM, (about, *dict.fromkeys(notes), *cautions.about_quorum), steps)
 
@@ -126,7 +129,7 @@ def _storage(design: Design, cluster: Design, cautions: StandbyCautions) -> Runb
     restart_points = [point for kind in storage_steps(cluster) for point in kind.restart_points]
     repair = RunbookStep(
         msg("Restore the power, the storage and its paths"),
-        seen=msg("Every running node sees all its disks."),
+        seen=msg("Every running server sees all its disks."),
         points=(*restart_points, if_lost, *cautions.before_starting),
         owner=StaffRole.STORAGE,
         is_condition=True,

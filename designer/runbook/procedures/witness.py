@@ -68,8 +68,8 @@ def move_witness(design: Design, dialect: Dialect, leaving: Site) -> Iterator[Ru
         site=site.name,
     )
     why = msg(
-        "The designed witness cannot vote while {site} is switched off, and a last voting node cannot run without "
-        "a witness.",
+        "The designed witness cannot vote while {site} is switched off, and a last voting server cannot run without a "
+        "witness.",
         site=leaving.name,
     )
     yield RunbookStep(

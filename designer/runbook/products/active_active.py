@@ -32,8 +32,8 @@ _MIRROR = msg("mirror these volumes synchronously to the other array, as the ven
 _PREFER = msg("make this array the preferred side, as the vendor's guide describes.")
 _RESYNC_FORCED = msg("If volumes were forced online, resynchronise the other array from the copies that the VMs use.")
 MAP_AGAIN = msg(
-    "If volumes were unmapped or host ports disabled, undo that once the copies are in sync. Check in MPIO that "
-    "every node has all its paths again."
+    "If volumes were unmapped or host ports disabled, undo that once the copies are in sync. Check in MPIO that every "
+    "server has all its paths again."
 )
 _CONNECT = Instruction((msg("Connect the arrays for synchronous replication."),))
 _HOST_TYPE = Instruction((msg("Use the host settings that the vendor's guide gives for a Windows failover cluster."),))
@@ -103,9 +103,9 @@ class ActiveActiveSteps(StorageSteps):
         yield RunbookStep(
             msg("Check that the arrays have kept the volumes online"),
             checks=showing.commands,
-            seen=msg("Every mirrored volume is online on an array that the running nodes reach.")
+            seen=msg("Every mirrored volume is online on an array that the running servers reach.")
             if loss.down
-            else msg("Every volume is online on an array that the running nodes reach."),
+            else msg("Every volume is online on an array that the running servers reach."),
             points=showing.points,
             notes=(
                 msg("{product} needs no failover command.", product=product_of(design, luns[0]).opening_name),
@@ -147,18 +147,18 @@ def _mapping_step(design: Design) -> RunbookStep:
     uniform = any(design.array(link.array).site != design.node(link.node).site for link in design.san_links)
     seen = msg("Each volume appears once in Disk Management, with all of its paths.")
     mapping = (
-        msg("Map every volume to each node on both arrays, and tell the arrays which site the node is at.")
+        msg("Map every volume to each server on both arrays, and tell the arrays which site the server is at.")
         if uniform
-        else msg("Map every volume to each node on the array of its own site only.")
+        else msg("Map every volume to each server on the array of its own site only.")
     )
-    title = msg("Map the volumes to the nodes")
+    title = msg("Map the volumes to the servers")
     if local := tuple(lun.name for lun in design.luns if lun.r2 is None):
         mapping = sentences(mapping, msg("Without a mirror, and so on one array only: {names}.", names=local))
     products = (product_of(design, lun) for lun in mirrored_volumes(design))
     points: list[Message] = []
     references: list[str] = []
     if not design.uses_iscsi:
-        points.append(msg("Create a host for each node, with the WWPNs that Get-InitiatorPort shows on it."))
+        points.append(msg("Create a host for each server, with the WWPNs that Get-InitiatorPort shows on it."))
     for host_type in dict.fromkeys(commands_of(product.id).host_type or _HOST_TYPE for product in products):
         points += host_type.points
         references += host_type.references

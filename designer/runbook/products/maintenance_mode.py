@@ -24,13 +24,13 @@ def enter_maintenance_mode(design: Design, nodes: Sequence[Node], name: str) -> 
     """
     if command := _command("Enable-StorageMaintenanceMode", design, nodes, name):
         yield RunbookStep(
-            msg("Put the node's drives into maintenance mode"),
+            msg("Put the server's drives into maintenance mode"),
             (command,),
             (_DRIVES,),
-            msg("The node's pool drives, if any, are In Maintenance Mode."),
+            msg("The server's pool drives, if any, are In Maintenance Mode."),
             notes=(
                 msg(
-                    "Windows Server 2016 and 2019 require this before a node of a pool is shut down. Do it just "
+                    "Windows Server 2016 and 2019 require this before a server of a pool is shut down. Do it just "
                     "before the shutdown, to keep the repair short."
                 ),
             ),
@@ -43,7 +43,7 @@ def leave_maintenance_mode(design: Design, nodes: Sequence[Node], name: str) -> 
     """Yield the step before the node is resumed, if it is needed."""
     if command := _command("Disable-StorageMaintenanceMode", design, nodes, name):
         yield RunbookStep(
-            msg("Take the node's drives out of maintenance mode"),
+            msg("Take the server's drives out of maintenance mode"),
             (command,),
             (_DRIVES,),
             msg("No drive is In Maintenance Mode."),

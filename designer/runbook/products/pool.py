@@ -39,7 +39,7 @@ _VERSION = RunbookCommand(
 )
 _NESTED = msg("Microsoft gives this command for 2+2. If 1+1 refuses it, create the volumes as a nested two-way mirror.")
 
-_ONE_AT_A_TIME = msg("The pool cannot use a node's drives during its maintenance, so service one node at a time.")
+_ONE_AT_A_TIME = msg("The pool cannot use a server's drives during its maintenance, so service one server at a time.")
 _NO_WHOLE_RACK = msg(
     "Microsoft's guides describe no way to take a whole rack down for maintenance. Ask your hardware vendor first."
 )
@@ -92,7 +92,9 @@ class PoolSteps(StorageSteps):
         )
 
     def after_cluster_start(self) -> Iterator[RunbookStep]:
-        advice = msg("Look for missing nodes and drives, and bring an Offline pool online in Failover Cluster Manager.")
+        advice = msg(
+            "Look for missing servers and drives, and bring an Offline pool online in Failover Cluster Manager."
+        )
         yield RunbookStep(
             msg("Wait for Storage Spaces Direct"),
             checks=(RunbookCommand("Get-StoragePool", _OFFLINE_SOURCES),),
@@ -111,15 +113,15 @@ class CampusSteps(PoolSteps):
         if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):
             yield _AZURE_LOCAL
         else:
-            yield msg("Every node runs Windows Server 2025 with update KB5072033 or later.")
-        yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of nodes.")
+            yield msg("Every server runs Windows Server 2025 with update KB5072033 or later.")
+        yield msg("All pool drives are empty flash drives of one kind, and both racks have the same number of servers.")
 
     def create_storage(self, design: Design) -> Iterator[RunbookStep]:
         yield RunbookStep(
             msg("Define the racks as fault domains"),
             (_racks(design),),
             (RunbookCommand("Get-ClusterFaultDomain"),),
-            msg("Every node is listed under its rack."),
+            msg("Every server is listed under its rack."),
             notes=(msg("The racks must be defined before the pool is created, because data is not moved afterwards."),),
             is_condition=True,
         )
@@ -143,16 +145,16 @@ class LocalPoolSteps(PoolSteps):
     """The only pool of a cluster at one site."""
 
     quorum_notes = (
-        msg("Forcing quorum does not start a storage pool that has lost too many nodes: restore those first."),
+        msg("Forcing quorum does not start a storage pool that has lost too many servers: restore those first."),
     )
     restart_points = (
-        msg("The pool's nodes are Up. If the pool stays Offline, bring it online in Failover Cluster Manager."),
+        msg("The pool's servers are Up. If the pool stays Offline, bring it online in Failover Cluster Manager."),
     )
 
     def prerequisites(self, design: Design) -> Iterator[Message]:
         if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):
             yield _AZURE_LOCAL
-        yield msg("Every node has the same pool drives. They are empty, and attached without RAID.")
+        yield msg("Every server has the same pool drives. They are empty, and attached without RAID.")
 
     def create_storage(self, design: Design) -> Iterator[RunbookStep]:
         for pool in design.pools:
@@ -160,7 +162,7 @@ class LocalPoolSteps(PoolSteps):
             yield enabling_step(
                 RunbookCommand(cmdlets.enable_pools(f" -PoolFriendlyName {name}"), _LOCAL_SOURCES),
                 (RunbookCommand(f"Get-StoragePool -FriendlyName {name}", _LOCAL_SOURCES),),
-                msg("The pool is Healthy and holds the drives of every node."),
+                msg("The pool is Healthy and holds the drives of every server."),
             )
             if not luns:
                 continue
@@ -179,7 +181,7 @@ def enabling_step(command: RunbookCommand, checks: tuple[RunbookCommand, ...], s
         (command,),
         checks,
         seen,
-        notes=(msg("The pool claims every eligible drive of the nodes."),),
+        notes=(msg("The pool claims every eligible drive of the servers."),),
         owner=StaffRole.STORAGE,
         is_condition=True,
     )
@@ -228,7 +230,7 @@ def _nested_step(pool: StoragePool, luns: Sequence[LunPair]) -> RunbookStep:
     return replace(
         _volume_step(pool, luns, RunbookCommand("\n".join(lines), ("S110", "S60"))),
         checks=(RunbookCommand("Get-VirtualDisk\nGet-StorageTier | Format-Table FriendlyName, NumberOfDataCopies"),),
-        notes=(msg("A nested mirror keeps two copies on each node. A volume cannot be converted later."),),
+        notes=(msg("A nested mirror keeps two copies on each server. A volume cannot be converted later."),),
     )
 
 
@@ -238,11 +240,11 @@ def _return_steps(design: Design, node: Node) -> tuple[RunbookStep, ...]:
         msg("Resume {node} after its maintenance", node=node.name),
         (RunbookCommand(f"Resume-ClusterNode -Name {quoted(node.name)}", ("S151", "S60")),),
         (cmdlets.show_nodes(),),
-        msg("Every node is Up."),
+        msg("Every server is Up."),
         is_condition=True,
     )
     first, *others = *leave_maintenance_mode(design, (node,), quoted(node.name)), resume
-    is_complete = msg("The maintenance of {node} is complete, and the node is running.", node=node.name)
+    is_complete = msg("The maintenance of {node} is complete, and the server is running.", node=node.name)
     return replace(first, points=(is_complete,)), *others
 
 
@@ -256,7 +258,9 @@ def _repair_steps(design: Design) -> Iterator[RunbookStep]:
             else msg("Wait until the pools have all their copies"),
             checks=(_HEALTH,),
             seen=msg("Every volume is Healthy, and no repair job is running."),
-            notes=(msg("The pool repairs itself. Pausing or restarting a node before then can take volumes offline."),),
+            notes=(
+                msg("The pool repairs itself. Pausing or restarting a server before then can take volumes offline."),
+            ),
             owner=StaffRole.STORAGE,
             is_condition=True,
             wait=_repair_wait(design, pool),
@@ -268,7 +272,7 @@ def _repair_wait(design: Design, pool: StoragePool) -> Wait:
     size_gib = sum(lun.r1.size_gib for lun in design.luns_on(pool.id)) * pool.site_copies
     return Wait(
         max(US_PER_H, round(2 * size_gib * MIB_PER_GIB * US_PER_S / pool.repair_mib_s)),
-        msg("Keep waiting while the repair jobs advance. Otherwise look for failed drives, and pause no node."),
+        msg("Keep waiting while the repair jobs advance. Otherwise look for failed drives, and pause no server."),
         until="-not (Get-VirtualDisk | Where-Object { $_.HealthStatus -ne 'Healthy' })",
     )
 

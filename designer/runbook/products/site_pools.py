@@ -22,7 +22,7 @@ _RENAME = when(f"Get-ClusterResource -Name $Disk {IF_ANY}", "(Get-ClusterResourc
 
 class SitePoolSteps(PoolSteps):
     def prerequisites(self, design: Design) -> Iterator[Message]:
-        yield msg("All pool drives are empty, and both sites have the same number of nodes.")
+        yield msg("All pool drives are empty, and both sites have the same number of servers.")
 
     def create_storage(self, design: Design) -> Iterator[RunbookStep]:
         yield enabling_step(

@@ -95,7 +95,7 @@ _HPE = ArrayCommands(
     mirror=Instruction(
         (
             msg("Create each Remote Copy group in synchronous mode, add its volumes, and start it."),
-            msg("Both copies of a volume must have the same WWN; otherwise the nodes see two disks."),
+            msg("Both copies of a volume must have the same WWN; otherwise the servers see two disks."),
             msg("Set the policies. Without auto_recover, a group stays stopped after a link failure."),
         ),
         "setrcopygroup pol path_management {name}\n"
@@ -175,7 +175,7 @@ _NETAPP = ArrayCommands(
     ),
     show=Instruction(command="snapmirror show", on=ArraySide.DESTINATION, references=("S180",)),
     survive=Instruction(
-        (msg("After a failover, rescan the storage paths on the nodes."),),
+        (msg("After a failover, rescan the storage paths on the servers."),),
         "snapmirror failover show",
         references=("S180",),
     ),

@@ -104,7 +104,7 @@ def _arbiter_access(design: Design) -> Iterator[Message]:
 def _guest_gateways(design: Design) -> Iterator[Message]:
     if vlans := _unplanned_vlans(design):
         yield msg(
-            "Core routers: the present gateways of the VMs' own VLANs ({vlans}), wherever this cluster has nodes.",
+            "Core routers: the present gateways of the VMs' own VLANs ({vlans}), wherever this cluster has servers.",
             vlans=vlans,
         )
 

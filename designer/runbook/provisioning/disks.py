@@ -30,8 +30,8 @@ _RENAME_DISK = unless_found("Get-ClusterResource -Name '<LUN>'", "(Get-ClusterRe
 
 BY_SIGNATURE = (
     msg(
-        "Get-ClusterAvailableDisk does not find these disks: in this version it lists only disks that all nodes "
-        "can see."
+        "Get-ClusterAvailableDisk does not find these disks: in this version it lists only disks that all servers can "
+        "see."
     ),
     msg(
         "Following the array vendor's guide, add each LUN and any witness disk to Available Storage as a Physical Disk "
@@ -99,7 +99,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     presenting = (
         msg("Both copies of an active-active LUN are one disk; present them once they are synchronized.")
         if mirrored_volumes(design)
-        else msg("Present the writable copies first, and each copy to the nodes of its own site only.")
+        else msg("Present the writable copies first, and each copy to the servers of its own site only.")
     )
     labels = [
         msg("{lun}: use the label “{label}”.", lun=lun.name, label=label)
@@ -124,7 +124,7 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
             msg("Formatting erases the LUN. Only relabel a LUN that already holds data."),
         ),
         owner=StaffRole.STORAGE,
-        runs_on=msg("a node that can write to the LUN"),
+        runs_on=msg("a server that can write to the LUN"),
     )
 
 
@@ -136,7 +136,7 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield RunbookStep(
         msg("Add the LUNs as cluster disks"),
         () if adding is None else (adding,),
-        seen=msg("All disks are listed. Those of the other site are Offline until a node at that site owns them.")
+        seen=msg("All disks are listed. Those of the other site are Offline until a server at that site owns them.")
         if replica_volumes(design)
         else msg_n("Available Storage has {n} disk.", "Available Storage has {n} disks.", count),
         notes=() if adding else BY_SIGNATURE,

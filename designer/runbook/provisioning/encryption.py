@@ -25,12 +25,13 @@ def encryption_step(design: Design, dialect: Dialect, vms: Sequence[VirtualMachi
             msg("Encrypt the live migrations of the VMs"),
             (RunbookCommand(repeated(rows, *_ENCRYPT), ("S60", "S66")),),
             seen=msg(
-                "Every node holds the certificates of all nodes, with their private keys, and they are backed up."
+                "Every server holds the certificates of all servers, with their private keys, and they are backed up."
             ),
             points=(
                 msg(
-                    "Afterwards, export the store Shielded VM Local Certificates of each node with the private keys, "
-                    "and import it on all other nodes. A VM cannot start on a node that lacks its certificates."
+                    "Afterwards, export the store Shielded VM Local Certificates of each server with the private "
+                    "keys, and import it on all other servers. A VM cannot start on a server that lacks its "
+                    "certificates."
                 ),
             ),
             notes=(msg("Skip this step if the links between the sites are encrypted."),),

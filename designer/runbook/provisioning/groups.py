@@ -102,7 +102,7 @@ def start_step(design: Design) -> RunbookStep:
         msg("Start the roles"),
         tuple(RunbookCommand(text, _SOURCES) for text in (starting, clearing) if text),
         (RunbookCommand("Get-ClusterGroup"),),
-        msg("Every role is Online on its assigned node."),
+        msg("Every role is Online on its assigned server."),
     )
 
 

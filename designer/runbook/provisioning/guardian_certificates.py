@@ -11,11 +11,11 @@ from designer.model.vm_generation import has_virtual_tpm, needs_tpm, vm_generati
 from designer.resilience.network.migration_options import encrypts_migrations
 
 SAVE_CERTIFICATES = msg(
-    "Export the store Shielded VM Local Certificates of each node with the private keys. Keep the files with the "
+    "Export the store Shielded VM Local Certificates of each server with the private keys. Keep the files with the "
     "best-protected backup, outside any VM, and their password offline."
 )
 IMPORT_CERTIFICATES = msg(
-    "On each new or reinstalled host, import the saved certificates of all nodes, with their private keys, into the "
+    "On each new or reinstalled host, import the saved certificates of all servers, with their private keys, into the "
     "store Shielded VM Local Certificates."
 )
 

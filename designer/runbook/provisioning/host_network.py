@@ -20,12 +20,12 @@ from designer.runbook.provisioning.host_commands import on_each
 from designer.runbook.steps import EVERY_CONSOLE, EVERY_NODE, RunbookCommand, RunbookStep, StaffRole
 
 _AT_CONSOLE = msg(
-    "The node is off the network from this step until its addresses are assigned. Use its console or management "
+    "The server is off the network from this step until its addresses are assigned. Use its console or management "
     "controller, not a remote session."
 )
 _AGAIN = msg(
-    "If a node's commands stop with an error, correct the cause and run them again. A change restarts the adapter, so "
-    "first drain a node that is in service."
+    "If a server's commands stop with an error, correct the cause and run them again. A change restarts the adapter, "
+    "so first drain a server that is in service."
 )
 _NO_ATC = msg(
     "Build does not use Network ATC. If you want it, decide now: it conflicts with a virtual switch and traffic "
@@ -40,7 +40,7 @@ def host_network_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep
         return
     ports = ((host.node.name, _port(design, host.node, port)) for host in hosts for port in host.node.ports)
     yield RunbookStep(
-        msg("Name the nodes and their ports"),
+        msg("Name the servers and their ports"),
         points=(*merged(ports), *_preparation(design)),
         notes=(msg("Name each server and port as designed, and restart the server. Later commands use these names."),),
         owner=StaffRole.NETWORK,
@@ -64,7 +64,7 @@ def _port(design: Design, node: Node, port: Port) -> Message:
 
 
 def _preparation(design: Design) -> Iterator[Message]:
-    yield msg("Install the adapter vendor's driver and firmware, the same on every node.")
+    yield msg("Install the adapter vendor's driver and firmware, the same on every server.")
     if has_only_single_hosts(design):
         yield msg("Disable unused ports and the management controller's USB adapter.")
     else:
@@ -111,7 +111,7 @@ def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Ru
     yield from _console_step(
         msg("Assign the IP addresses"),
         (addresses, on_each(hosts, lines.route_lines), on_each(hosts, partial(lines.dns_lines, design))),
-        msg("Every node resolves the domain's name."),
+        msg("Every server resolves the domain's name."),
         ()
         if design.cluster.requirements.dns_addresses
         else (msg("Replace <DNS 1> and <DNS 2> with the addresses of the domain's DNS servers."),),
@@ -183,7 +183,7 @@ def _manual_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Runb
     )
     yield RunbookStep(
         msg("Assign the IP addresses"),
-        seen=msg("Every node reaches the other nodes of its site on each network, and resolves the domain's name."),
+        seen=msg("Every server reaches the other servers of its site on each network, and resolves the domain's name."),
         points=(*merged((*addresses, *routes)), *name_service_texts(design)),
         owner=StaffRole.NETWORK,
         runs_on=EVERY_CONSOLE,

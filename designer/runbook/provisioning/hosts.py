@@ -39,9 +39,9 @@ def domain_steps(design: Design) -> Iterator[RunbookStep]:
         "Restart-Computer",
     )
     yield RunbookStep(
-        msg("Join every node to the domain"),
+        msg("Join every server to the domain"),
         (RunbookCommand("\n".join(joining), by_hand=True),),
-        seen=msg("All nodes are members of one Active Directory domain."),
+        seen=msg("All servers are members of one Active Directory domain."),
         points=(msg("A domain controller and a DNS server run outside the cluster."),)
         if design.cluster.name_services_outside
         else (),
@@ -59,11 +59,11 @@ def multipath_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     if design.san_links and not design.uses_iscsi:
         verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
         claiming = msg(
-            "After the command below, claim the arrays' devices for MPIO and set the load balancing policy as "
-            "the vendor's guide describes. Restart the node."
+            "After the command below, claim the arrays' devices for MPIO and set the load balancing policy as the "
+            "vendor's guide describes. Restart the server."
         )
         yield RunbookStep(
-            msg("Configure MPIO on every node"),
+            msg("Configure MPIO on every server"),
             (RunbookCommand(f"{verb}-WindowsFeature Multipath-IO", by_hand=True),),
             points=(claiming,),
             runs_on=EVERY_NODE,
@@ -90,9 +90,9 @@ def switch_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
             (RunbookCommand(repeated(rows, *unless_found("Get-VMSwitch -ComputerName $Node -Name $VSwitch", line))),)
             if rows
             else (),
-            seen=msg("Every node has its virtual switch and is reachable again."),
+            seen=msg("Every server has its virtual switch and is reachable again."),
             points=tuple(merged(manual)),
-            notes=(msg("A node loses this network for a few seconds."),),
+            notes=(msg("A server loses this network for a few seconds."),),
             runs_on=EVERY_NODE if manual else None,
         )
 
@@ -101,7 +101,7 @@ def service_step(design: Design) -> Iterator[RunbookStep]:
     """Yield the step that stops the Cluster service from starting at boot, if the design asks for that."""
     if not design.cluster.auto_start:
         yield RunbookStep(
-            msg("Set the Cluster service to manual start on every node"),
+            msg("Set the Cluster service to manual start on every server"),
             (RunbookCommand("Set-Service -Name ClusSvc -StartupType Manual", by_hand=True),),
             runs_on=EVERY_NODE,
         )

@@ -48,7 +48,7 @@ def iscsi_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     yield RunbookStep(
         msg("Install MPIO and start the iSCSI initiator"),
         (RunbookCommand("\n".join(_INITIATOR), _SOURCES, by_hand=True),) if has_cmdlets else (),
-        seen=msg("Every node has been restarted, and its initiator name (IQN) is recorded."),
+        seen=msg("Every server has been restarted, and its initiator name (IQN) is recorded."),
         points=(
             *(() if has_cmdlets else (manual,)),
             msg("Set the load-balancing policy and the MPIO timers as the array vendor's guide describes."),
@@ -63,7 +63,7 @@ def iscsi_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     )
     paths = {host.node.id: _paths(design, host) for host in hosts}
     title = msg("Connect to the iSCSI targets")
-    seen = msg("Every portal answers, and its session is connected again after a restart of the node.")
+    seen = msg("Every portal answers, and its session is connected again after a restart of the server.")
     if not has_cmdlets:
         points = merged((host.node.name, _portals_text(paths[host.node.id])) for host in hosts)
         yield RunbookStep(title, seen=seen, points=tuple(points), runs_on=EVERY_CONSOLE)

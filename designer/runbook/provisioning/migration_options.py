@@ -51,7 +51,7 @@ def migration_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     if version.migration_transports:
         commands.append(_set_hosts(hosts, f"-VirtualMachineMigrationPerformanceOption {_OPTIONS[transport]}"))
     if transport is MigrationTransport.SMB:
-        notes.append(msg("Live migration over SMB needs TCP port 445 open between all nodes on its networks."))
+        notes.append(msg("Live migration over SMB needs TCP port 445 open between all servers on its networks."))
     has_credential_guard = Era.W2025 in design.eras
     if has_credential_guard:
         notes.append(_CREDENTIAL_GUARD)
@@ -98,12 +98,12 @@ def _cluster_limit(design: Design, limits_mbit: dict[str, int]) -> tuple[Runbook
     if one_factor_fits:
         text = f"(Get-Cluster).SMBBandwidthLimitFactor = {factors.pop()}"
         why = msg(
-            "The cluster sets this limit too, by default to 25\u00a0% of all of a node's adapters. The factor gives it "
-            "the same value, in hundredths of a per cent."
+            "The cluster sets this limit too, by default to 25\u00a0% of all of a server's adapters. The factor gives "
+            "it the same value, in hundredths of a per cent."
         )
     else:
         text = "(Get-Cluster).SetSMBBandwidthLimit = 0"
-        why = msg("The nodes' adapters differ, so the cluster's own limit, one share for all nodes, is turned off.")
+        why = msg("The servers' adapters differ, so the cluster's own limit, one share for all servers, is turned off.")
     return RunbookCommand(text, ("S574",)), why
 
 

@@ -85,8 +85,8 @@ def witness_points(design: Design) -> Iterator[Message]:
             witness=witness.name,
         )
         yield msg(
-            "Every node reaches *.core.windows.net on TCP port 443. If that needs a proxy, set it on every node with "
-            "netsh winhttp set proxy."
+            "Every server reaches *.core.windows.net on TCP port 443. If that needs a proxy, set it on every server "
+            "with netsh winhttp set proxy."
         )
         yield msg(
             "Use the primary access key. Tell the account's owner that every cluster must be switched to the secondary "
@@ -101,7 +101,7 @@ def witness_points(design: Design) -> Iterator[Message]:
     yield from address_points(design, witness.id)
     for path in live_witness_paths(design):
         yield msg(
-            "The nodes at {site} reach the witness; the planned latency is {latency}.",
+            "The servers at {site} reach the witness; the planned latency is {latency}.",
             site=design.name_of(path.site),
             latency=milliseconds_text(path.rtt_us),
         )
@@ -158,7 +158,7 @@ def _network_points(design: Design, whole: Design) -> Iterator[Message]:
     if len(design.nodes) > 1:
         ports = _port_list(needed_ports(design))
         yield sentences(
-            msg("Allow between all nodes, in both directions: {ports}.", ports=ports), smb_direct_note(design)
+            msg("Allow between all servers, in both directions: {ports}.", ports=ports), smb_direct_note(design)
         )
 
 
@@ -175,7 +175,7 @@ def _network(design: Design, network: Network, subnets: Collection[Subnet]) -> M
         reach if site_links(design) else None,
         msg("VLAN: {vlans}.", vlans=str(network.vlan)) if network.vlan else None,
         msg("Subnet: {subnet}.", subnet=tuple(map(str, subnets))) if subnets else None,
-        msg("The VMs need a gateway on it; the nodes have no address on it.") if network.is_for_vms else None,
+        msg("The VMs need a gateway on it; the servers have no address on it.") if network.is_for_vms else None,
         None if network.is_for_vms or design.switches else gateway,
         msg("Gateway: {address}.", address=entered) if entered and not design.switches else None,
     )

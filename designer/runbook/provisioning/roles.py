@@ -20,7 +20,7 @@ def role_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     if any(design.vm(group.vm).kind is WorkloadKind.FILE_SERVER for group in groups):
         verb = "Install" if dialect.knows_hyper_v_cmdlets else "Import-Module ServerManager\nAdd"
         command = RunbookCommand(f"{verb}-WindowsFeature FS-FileServer", by_hand=True)
-        yield RunbookStep(msg("Install the File Server role service on every node"), (command,), runs_on=EVERY_NODE)
+        yield RunbookStep(msg("Install the File Server role service on every server"), (command,), runs_on=EVERY_NODE)
     for group in groups:
         role = design.vm(group.vm)
         yield from _disk_step(design, role, dialect)
@@ -88,7 +88,9 @@ def _sql_server(design: Design, role: VirtualMachine, group: ResourceGroup) -> R
     if role.address:
         points.append(msg("Enter the IP address: {address}.", address=role.address))
     if others:
-        points.append(msg("On {nodes}, run SQL Server Setup: Add node to a SQL Server failover cluster.", nodes=others))
+        points.append(
+            msg("On {nodes}, run SQL Server Setup: Add server to a SQL Server failover cluster.", nodes=others)
+        )
     return RunbookStep(
         msg("Install the SQL Server instance {name}", name=role.name),
         checks=(cmdlets.show_groups((group,)),),

@@ -23,7 +23,7 @@ from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
 _USES = {
-    CableUse.HOST: msg("to the nodes"),
+    CableUse.HOST: msg("to the servers"),
     CableUse.ARRAY: msg("to the array"),
     CableUse.PEER: msg("to the peer switch, as one bundle"),
     CableUse.ROUTE: msg("to the other site"),
@@ -50,7 +50,7 @@ def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Runbo
         ),
         notes=(
             msg("Lay the cables as the cable schedule of the low-level design lists them."),
-            msg("Do not bundle the ports to the nodes with LACP: their teams are switch-independent."),
+            msg("Do not bundle the ports to the servers with LACP: their teams are switch-independent."),
         ),
         references=(QOS_SOURCE,),
         owner=StaffRole.NETWORK,
@@ -110,12 +110,12 @@ def _loop_prevention(design: Design, cluster: Design) -> Iterator[Message]:
         yield msg("Before you connect the uplinks, make each switch and its peer an MLAG pair.")
     if not cluster.arrays:
         yield msg(
-            "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to nodes edge ports."
+            "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to servers edge ports."
         )
         return
     yield msg(
-        "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to nodes and arrays edge "
-        "ports."
+        "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to servers and arrays "
+        "edge ports."
     )
 
 

@@ -45,15 +45,17 @@ def certificate_step(design: Design, vms: Sequence[VirtualMachine]) -> Iterator[
     if not (names and has_virtual_tpm(design) and len(design.nodes) > 1):
         return
     copying = msg(
-        "Export the store Shielded VM Local Certificates with the private keys from each node that has it, and import "
-        "it on all of these nodes: {nodes}.",
+        "Export the store Shielded VM Local Certificates with the private keys from each server that has it, and "
+        "import it on all of these servers: {nodes}.",
         nodes=tuple(node.name for node in design.nodes),
     )
     yield RunbookStep(
-        msg("Copy the guardian certificates to every node"),
+        msg("Copy the guardian certificates to every server"),
         points=(copying,),
-        seen=msg("Every node holds the certificates of all nodes, with their private keys, and they are backed up."),
-        notes=(msg("A node without them cannot start {vms}.", vms=names),),
+        seen=msg(
+            "Every server holds the certificates of all servers, with their private keys, and they are backed up."
+        ),
+        notes=(msg("A server without them cannot start {vms}.", vms=names),),
         references=("S531",),
         is_condition=True,
     )

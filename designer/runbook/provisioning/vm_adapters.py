@@ -15,7 +15,7 @@ from designer.runbook.provisioning.checklists import merged
 from designer.runbook.quoting import quoted
 from designer.runbook.steps import RunbookCommand, RunbookStep
 
-OWN_NODE = msg("the node of each VM")
+OWN_NODE = msg("the server of each VM")
 _VM = "-ComputerName $Node -VMName $Name"
 _FIRST, _UNKNOWN = quoted("NIC 1"), "$null"
 _YES, _NO = "$true", "$false"

@@ -80,7 +80,7 @@ def configuration_steps(
     yield from encryption_step(design, dialect, vms)
     yield RunbookStep(
         msg("Install the guests, or copy in the disks of existing VMs"),
-        seen=msg("Every VM has been started once on its assigned node and shut down again."),
+        seen=msg("Every VM has been started once on its assigned server and shut down again."),
         points=(
             *merged(((vm.name, _guest(design, dialect, vm)) for vm in vms), msg("Every VM")),
             *_disk_points(design, vms),
@@ -103,7 +103,7 @@ def _creation(design: Design, members: Sequence[_Member], whole: Design) -> Runb
     return RunbookStep(
         msg("Create the VMs and add them as clustered roles"),
         (*commands, *_further_disks(design, members)),
-        seen=msg("Every VM is listed as a role on its assigned node and is Offline."),
+        seen=msg("Every VM is listed as a role on its assigned server and is Offline."),
         notes=tuple(generation_notes([vm for vm, _ in members])) if has_generations(design) else (),
         references=("S142",) if has_generations(design) else (),
     )
@@ -166,8 +166,8 @@ def version_cell(whole: Design, vm: VirtualMachine) -> Row:
 def _version_points(whole: Design, vms: Sequence[VirtualMachine]) -> Iterator[Message]:
     for version in sorted({version for vm in vms if (version := lowered_version(whole, vm))}):
         yield msg(
-            "Check with Get-VM that no VM that may run on the older nodes has a configuration version above {version}. "
-            "Create such a VM again from its disks, with New-VM -Version {version}.",
+            "Check with Get-VM that no VM that may run on the older servers has a configuration version above "
+            "{version}. Create such a VM again from its disks, with New-VM -Version {version}.",
             version=version,
         )
 
@@ -249,7 +249,7 @@ def _manual_creation(design: Design, dialect: Dialect, node: str, members: Seque
     if switch:
         points.append(msg("Connect them to the virtual switch {switch}.", switch=switch))
     title = msg("Create the VMs on {node} and add them as clustered roles", node=node)
-    seen = msg("Every VM is listed as a role on its assigned node and is Offline.")
+    seen = msg("Every VM is listed as a role on its assigned server and is Offline.")
     yield RunbookStep(
         title, (RunbookCommand(_add_roles(rows)),), seen=seen, points=tuple(points), runs_on=as_message(node)
     )

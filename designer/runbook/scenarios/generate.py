@@ -99,7 +99,7 @@ def _check_name(design: Design, name: ScenarioName) -> None:
         return
     if design.vms:
         text = msg(
-            "“{scenario}” needs nodes and a copy of the VMs at a second site, which {design} does not have.",
+            "“{scenario}” needs servers and a copy of the VMs at a second site, which {design} does not have.",
             scenario=name.title,
             design=design.label,
         )

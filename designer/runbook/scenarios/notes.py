@@ -55,7 +55,7 @@ def cannot_leave(design: Design, vm_ids: Sequence[str], element_id: str, results
     unplanned = [vm_id for vm_id in vm_ids if not (is_site and is_from_backup(design, design.vm(vm_id)))]
     if not unplanned:
         return sentences(outage, _AS_PLANNED)
-    nowhere = msg("No other node or replica takes over from {element}.", element=name)
+    nowhere = msg("No other server or replica takes over from {element}.", element=name)
     return sentences(outage, *(_reasons(design, unplanned, results) or (nowhere,)))
 
 
@@ -71,7 +71,7 @@ def without_storage(design: Design, vm_ids: Sequence[str], element_id: str) -> M
 
 def without_quorum(design: Design, element_id: str, state: ClusterState) -> Message:
     name = design.name_of(element_id)
-    lost = msg("Without {element}, the cluster loses quorum whichever nodes vote, and every VM stops.", element=name)
+    lost = msg("Without {element}, the cluster loses quorum whichever servers vote, and every VM stops.", element=name)
     if state.witness is None or state.witness.health is PartHealth.UP:
         return lost
     return sentences(lost, msg("The witness is switched off too; move it elsewhere beforehand."))

@@ -19,7 +19,8 @@ def nodes_wait(nodes: Iterable[Node]) -> Wait:
     return Wait(
         _LEAST_US,
         msg(
-            "Check the Cluster service, the links and the System event log of each node that is not Up, and move no VM."
+            "Check the Cluster service, the links and the System event log of each server that is not Up, and move no "
+            "VM."
         ),
         _all_in_state("Get-ClusterNode", (node.name for node in nodes), "Up"),
     )

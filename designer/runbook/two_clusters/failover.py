@@ -86,7 +86,9 @@ def planned(clusters: Clusters, target: Design, checking: RunbookStep, moving: R
 
 def unplanned(clusters: Clusters, steps: tuple[RunbookStep, ...]) -> RunbookProcedure:
     site = clusters.primary.sites[0]
-    about = msg("When the VMs cannot run at {site}, because the site, its nodes or its storage failed.", site=site.name)
+    about = msg(
+        "When the VMs cannot run at {site}, because the site, its servers or its storage failed.", site=site.name
+    )
     some = msg("If some VMs can still run there, use “{procedure}” instead.", procedure=PARTIAL)
     if clusters.moves_subnet:
         some = sentences(msg("The VMs share a subnet, so fail over all of them or none."), *spared_note(clusters))
@@ -101,7 +103,7 @@ def partial(clusters: Clusters, steps: tuple[RunbookStep, ...], *conditions: Mes
     primary = clusters.primary
     in_a_cluster = (
         msg("If the cluster had stopped, “{procedure}” is done; one decision covers both.", procedure=FORCE_QUORUM),
-        msg("The roles of those VMs are stopped in Failover Cluster Manager, so that no returning node starts them."),
+        msg("The roles of those VMs are stopped in Failover Cluster Manager, so that no returning server starts them."),
     )
     points = (
         msg("The VMs that cannot run on {name} are turned off. Leave the others running.", name=name_of(primary)),
@@ -131,7 +133,7 @@ def decision_step(clusters: Clusters) -> RunbookStep:
         time_us=design.cluster.timings.manual_decision_ms * US_PER_MS,
         points=(
             msg("Staff at {site} confirm that the VMs are down and cannot be restarted soon.", site=site.name),
-            msg("The VMs cannot restart there unnoticed: its nodes are off, or cut off from the clients."),
+            msg("The VMs cannot restart there unnoticed: its servers are off, or cut off from the clients."),
             msg("{name} is running and reaches a domain controller and a DNS server.", name=name_of(standby)),
         ),
         notes=(
@@ -164,7 +166,7 @@ def turn_off_step(clusters: Clusters) -> RunbookStep:
         seen=msg("Every VM that has been failed over is Off here."),
         points=(msg("Keep the old VMs cut off from the clients until this step is done."),),
         notes=(
-            msg("The returning nodes may start their old VMs automatically."),
+            msg("The returning servers may start their old VMs automatically."),
             *originals_note(clusters.design, clusters.primary.vms),
         ),
         is_condition=True,

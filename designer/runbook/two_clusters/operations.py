@@ -44,7 +44,7 @@ def console_of(clusters: Clusters) -> Design:
 
 def run_from(cluster: Design, procedure: RunbookProcedure) -> RunbookProcedure:
     name = name_of(cluster)
-    place = as_message(name) if is_single_host(cluster) else msg("a running node of {name}", name=name)
+    place = as_message(name) if is_single_host(cluster) else msg("a running server of {name}", name=name)
     steps = (replace(step, runs_on=place) if ANY_NODE in step.places else step for step in procedure.steps)
     return replace(procedure, steps=tuple(steps))
 
@@ -80,7 +80,7 @@ def _resync(clusters: Clusters) -> RunbookProcedure:
         ),
         wait=copy_wait(clusters.primary, failover.first_copy_us(clusters)),
     )
-    about = msg("After a node has crashed, or after replication has stopped for long.")
+    about = msg("After a server has crashed, or after replication has stopped for long.")
     return RunbookProcedure("Resync", RESYNC, (about,), (step,))
 
 
@@ -127,7 +127,7 @@ def _test(clusters: Clusters) -> RunbookProcedure:
 def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProcedure:
     names = failover.unfit_names(clusters, target)
     leave = msg(
-        "No node of {name} can run {vms}. Name only the other VMs in $VMNames.", name=name_of(target), vms=names
+        "No server of {name} can run {vms}. Name only the other VMs in $VMNames.", name=name_of(target), vms=names
     )
     checking = RunbookStep(
         msg("Check the health of replication"),

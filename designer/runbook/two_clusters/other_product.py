@@ -115,7 +115,7 @@ def _test(clusters: Clusters) -> RunbookProcedure:
 
 def _planned(clusters: Clusters, source: Design, target: Design) -> RunbookProcedure:
     names = failover.unfit_names(clusters, target)
-    leave = msg("No node of {name} can run {vms}. Fail over only the other VMs.", name=name_of(target), vms=names)
+    leave = msg("No server of {name} can run {vms}. Fail over only the other VMs.", name=name_of(target), vms=names)
     checking = RunbookStep(msg("Bring the replicas up to date"), seen=_CURRENT, points=(leave,) if names else ())
     points = (
         msg(

@@ -48,10 +48,10 @@ def receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterat
     if not is_single_host(cluster):
         yield _broker_step(clusters, cluster)
     if has_certificates:
-        points = [msg("Each node has a certificate for its own DNS name in its computer's Personal store.")]
+        points = [msg("Each server has a certificate for its own DNS name in its computer's Personal store.")]
         if not is_single_host(cluster):
             broker = clusters.broker_name(cluster)
-            points.append(msg("All nodes also have the same certificate for {name}.", name=broker))
+            points.append(msg("All servers also have the same certificate for {name}.", name=broker))
         points += (
             msg("Each has its private key and allows both client and server authentication."),
             msg("Both sites trust the issuer and reach its revocation list."),
@@ -81,7 +81,7 @@ def receiver_steps(clusters: Clusters, cluster: Design, other: Design) -> Iterat
         msg("Accept replication from {name}", name=clusters.broker_name(other)),
         (command(server, _first_path(cluster), f"$Allowed = {commands.fqdn(clusters, other)}", *entry, source="S272"),),
         (command(f"Get-VMReplicationServer -ComputerName {hosts}", source="S272"),),
-        msg("Replication is enabled on every node."),
+        msg("Replication is enabled on every server."),
         notes=() if has_certificates else (msg("Kerberos needs one domain, or a trust, and does not encrypt."),),
     )
 
@@ -152,7 +152,7 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
         for options in (commands.connection(clusters, source, target),)
     )
     port = msg(
-        "TCP port {port} is open between all nodes and brokers, in both directions.",
+        "TCP port {port} is open between all servers and brokers, in both directions.",
         port=str(clusters.settings.authentication.tcp_port),
     )
     steps = (
@@ -160,7 +160,7 @@ def replication_procedure(clusters: Clusters, dialect: Dialect) -> RunbookProced
         RunbookStep(
             msg("Test the connection in both directions"),
             checks=tuple(tests),
-            seen=msg("Every node reports a successful connection."),
+            seen=msg("Every server reports a successful connection."),
         ),
         *certificate_step(clusters.design, clusters.replicated),
         _enabling_step(clusters, dialect),

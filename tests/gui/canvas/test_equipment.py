@@ -185,7 +185,7 @@ def test_no_hint_covers_a_control(open_window):
         outline.setGeometry(control.geometry())
         outline.raise_()
         assert canvas.view.childAt(control.geometry().center()) is not outline
-        overlays.bubble.set_text(str(msg("Drop the cable on a switch of the node's site.")), control.pos())
+        overlays.bubble.set_text(str(msg("Drop the cable on a switch of the server's site.")), control.pos())
         assert not overlays.bubble.geometry().intersects(control.geometry())
 
 

@@ -102,9 +102,14 @@ def test_a_band_with_shift_or_ctrl_adds(window: MainWindow, view: str, held: Qt.
 @pytest.mark.parametrize(
     ("site_id", "removed", "offered", "refused"),
     [
-        ("site-s", ("array-s", "witness"), {"Node", "Virtual machine", "Array", "Witness", "Box"}, {"Site", "Network"}),
-        ("site-s", ("s1",), {"Node", "Virtual machine"}, {"Witness"}),
-        ("site-p", (), {"Node", "LUN pair", "File server"}, {"Cloud witness"}),
+        (
+            "site-s",
+            ("array-s", "witness"),
+            {"Server", "Virtual machine", "Array", "Witness", "Box"},
+            {"Site", "Network"},
+        ),
+        ("site-s", ("s1",), {"Server", "Virtual machine"}, {"Witness"}),
+        ("site-p", (), {"Server", "LUN pair", "File server"}, {"Cloud witness"}),
         ("site-w", ("witness",), {"Witness", "Box"}, {"Virtual machine", "LUN pair"}),
     ],
 )

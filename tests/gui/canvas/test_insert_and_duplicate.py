@@ -60,7 +60,7 @@ def test_insert_puts_the_witness_at_the_third_site_and_asks_how_many_vms(window:
     QCursor.setPos(viewport.mapToGlobal(resting))
     QTest.mouseMove(viewport, resting)
 
-    insert(window, "Site", "Node", "Node", "Array", "Site", "Node", "Array", "Witness", "Virtual machine")
+    insert(window, "Site", "Server", "Server", "Array", "Site", "Server", "Array", "Witness", "Virtual machine")
     answer_how_many(window, 6)
 
     design = window.canvas.design
@@ -73,7 +73,7 @@ def test_insert_puts_the_witness_at_the_third_site_and_asks_how_many_vms(window:
 def test_copying_the_only_site_makes_the_second_in_one_step(
     window: MainWindow, way: Callable[[MainWindow], None]
 ) -> None:
-    insert(window, "Site", "Node", "Node", "Array", "Virtual machine")
+    insert(window, "Site", "Server", "Server", "Array", "Virtual machine")
     answer_how_many(window, 4)
     before = window.canvas.design
     window.canvas.host.select(("site-p",))

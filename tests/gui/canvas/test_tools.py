@@ -328,7 +328,7 @@ def test_the_connector_joins_by_two_clicks_and_dims_what_is_refused(
     canvas.use_link()
 
     hand.click(hand.middle("s1"))
-    assert "site-s" in canvas.view.adornments.refused, "no line leads to a node's own site"
+    assert "site-s" in canvas.view.adornments.refused, "no line leads to a server's own site"
     hand.click(hand.middle("array-s"))
 
     assert controller.commands == [Connect(DESIGN, "s1", "array-s")]

@@ -202,7 +202,7 @@ def test_delete_in_the_context_menu_of_an_isl_keeps_the_replication(open_window)
 
 
 def test_a_notice_goes_when_the_user_changes_the_mode(window: MainWindow, workspace) -> None:
-    workspace.controller.notify(Notice(msg("Nodes"), is_long=True))
+    workspace.controller.notify(Notice(msg("Servers"), is_long=True))
 
     window.actions_set.trigger("mode.requirements")
 

@@ -218,7 +218,7 @@ def test_a_file_that_cannot_be_written_says_why(open_window):
 
     assert not files.buttons[File("runbook", "md")].isEnabled()
     assert (files.notes["runbook"].text(), files.notes["diagrams"].text()) == (
-        "Add a node first.",
+        "Add a server first.",
         "The diagram is empty.",
     )
 

@@ -132,7 +132,7 @@ def test_an_update_names_the_hardware_that_follows_and_can_keep_it(open_window, 
     QTest.keyClick(shown(window), Qt.Key.Key_Return)
 
     assert "1 changed" in str(notices[-1].message)
-    assert "Memory per node" in str(notices[-1].message)
+    assert "Memory per server" in str(notices[-1].message)
     notices[-1].action()
     assert [node.memory_mib for node in controller.design.nodes] == [node.memory_mib for node in nodes]
 

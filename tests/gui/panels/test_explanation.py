@@ -70,7 +70,7 @@ def test_a_finding_can_be_copied(panel) -> None:
     _choose(panel, "p2")
     _trigger(panel, "Copy finding")
 
-    assert "not 2,048\u00a0GiB. Affected: 2 nodes (P2 and S1)" in QGuiApplication.clipboard().text()
+    assert "not 2,048\u00a0GiB. Affected: 2 servers (P2 and S1)" in QGuiApplication.clipboard().text()
 
 
 def test_findings_are_known_to_be_outdated_when_a_removal_changes_the_selection(controller) -> None:

@@ -235,7 +235,7 @@ def test_votes_and_capacity_in_front_follow_an_edit_with_its_findings(
 ) -> None:
     window.panels.show_panel("bottom", "votes")
     workspace.controller.run(RenameElement(DESIGN, "p1", "Alpha"))
-    qtbot.waitUntil(lambda: window.each.votes.losses.facts.rows[0].cells[0].text == "node Alpha")
+    qtbot.waitUntil(lambda: window.each.votes.losses.facts.rows[0].cells[0].text == "server Alpha")
 
     window.panels.show_panel("bottom", "capacity")
     workspace.controller.run(RenameElement(DESIGN, "p1", "Beta"))

@@ -535,13 +535,13 @@ def test_nothing_flashes_on_the_screen_while_the_selection_changes(
 def test_sites_of_different_roles_are_sites(inspector, controller) -> None:
     controller.select(("site-p", "site-s", "p1"))
 
-    assert [button.text() for button in inspector.form.findChild(KindChoice).buttons] == ["2 sites", "1 node"]
+    assert [button.text() for button in inspector.form.findChild(KindChoice).buttons] == ["2 sites", "1 server"]
 
 
 @pytest.mark.every_case
 @pytest.mark.parametrize(
     ("chosen", "head", "names"),
-    [(("p1", "s1"), "2 nodes", "P1 and S1"), (("p1", "array-p"), "2 elements", "P1 and Array P")],
+    [(("p1", "s1"), "2 servers", "P1 and S1"), (("p1", "array-p"), "2 elements", "P1 and Array P")],
 )
 def test_several_elements_are_counted_by_their_kind_and_named(inspector, controller, chosen, head, names) -> None:
     controller.select(chosen)
@@ -554,7 +554,7 @@ def test_several_elements_are_counted_by_their_kind_and_named(inspector, control
 def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot) -> None:
     controller.select(("p1", "vm-01", "p2"))
     choice = inspector.form.findChild(KindChoice)
-    assert [button.text() for button in choice.buttons] == ["2 nodes", "1 virtual machine"]
+    assert [button.text() for button in choice.buttons] == ["2 servers", "1 virtual machine"]
 
     qtbot.mouseClick(choice.buttons[0], Qt.MouseButton.LeftButton)
 

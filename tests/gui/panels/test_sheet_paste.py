@@ -182,7 +182,7 @@ def test_a_table_pasted_on_the_canvas_is_offered_a_place(window, qtbot) -> None:
     QTest.keyClick(window.canvas.view, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
     offered = [widget for widget in window.strip.findChildren(QPushButton) if widget.isVisible()]
-    assert [one.text() for one in offered] == ["Add as VMs", "Add as nodes"]
+    assert [one.text() for one in offered] == ["Add as VMs", "Add as servers"]
     QTest.mouseClick(offered[0], Qt.MouseButton.LeftButton)
 
     design = window.pages.vm_sheet.editor.model.elements

@@ -8,8 +8,8 @@ from designer.model.scenario import Action
 from tests.support.ledger.phrases import UntrueError, items_of
 
 _PART_NAMES = {
-    "node {name}": ("node", "nodes"),
-    "all nodes of {site}": ("nodes", "sites"),
+    "server {name}": ("node", "nodes"),
+    "all servers of {site}": ("nodes", "sites"),
     "the network of {site}": ("network", "sites"),
     "one host path of {site}": ("path", "sites"),
     "all host fabrics of {site}": ("fabric", "sites"),

@@ -97,7 +97,7 @@ PLANTED_FAULTS = {
         _with_last_argument(_one_fewer),
         "too few: {who} is no longer copied",
     ),
-    "a caption names a wrong node": PlantedFault(
+    "a caption names a wrong server": PlantedFault(
         _NODE_LOSS, wording, "nodes_text", _with_last_argument(lambda _: {"s2"}), "starts on"
     ),
     "a caption swaps the arrays": PlantedFault(_SITE_LOSS, wording, "_filled", _on_other_array, "takes over"),
@@ -114,13 +114,13 @@ PLANTED_FAULTS = {
     "the witness is left out of the votes": PlantedFault(
         _SITE_LOSS, vote_counts, "_voters", _with_result(lambda names: names[:-1]), "Quorum is kept"
     ),
-    "a dead node misses heartbeats": PlantedFault(
+    "a dead server misses heartbeats": PlantedFault(
         _SITE_LOSS, vote_counts, "_listeners", _with_result(lambda nodes: [*nodes, "p2"]), "hears nothing from"
     ),
     "a lost client adapter goes unnoticed": PlantedFault(
         _LOST_ADAPTER, uplinks, "nodes_without_uplink", _with_result(lambda _: ()), "serves without a network"
     ),
-    "a VM serves after its restart on a node without a network": PlantedFault(
+    "a VM serves after its restart on a server without a network": PlantedFault(
         _RESTART_WITHOUT_ADAPTER, event_context, "nodes_without_uplink", _with_result(lambda _: ()), "serves without"
     ),
     "a close-up swaps source and target": PlantedFault(
@@ -160,8 +160,8 @@ PLANTED_FAULTS = {
     "the ending omits a failed part": PlantedFault(
         _OVERLAP, run_status, "outermost", _with_result(lambda parts: parts[1:]), "omits a broken part"
     ),
-    "the ending omits a paused node": PlantedFault(
-        _DRAIN, facts.FactReader, "_of_node", _without_facts(facts.FactKind.NODE_PAUSED), "omits a paused node"
+    "the ending omits a paused server": PlantedFault(
+        _DRAIN, facts.FactReader, "_of_node", _without_facts(facts.FactKind.NODE_PAUSED), "omits a paused server"
     ),
     "the ending omits a refusal": PlantedFault(
         _REFUSAL, ending, "unfinished_actions", _with_result(lambda _: ()), "omits an action"
@@ -169,11 +169,11 @@ PLANTED_FAULTS = {
     "a refusal overlooks the quarantine": PlantedFault(
         _QUARANTINE, power, "quarantine_obstacle", _with_result(lambda _: None), "Refused"
     ),
-    "a caption overlooks the quarantined node": PlantedFault(
+    "a caption overlooks the quarantined server": PlantedFault(
         _QUARANTINE, vote_counts, "quarantine_obstacle", _with_result(lambda _: None), "no server is left"
     ),
     "the ending omits the quarantine": PlantedFault(
-        _QUARANTINE, run_status, "quarantine_obstacle", _with_result(lambda _: None), "omits a quarantined node"
+        _QUARANTINE, run_status, "quarantine_obstacle", _with_result(lambda _: None), "omits a quarantined server"
     ),
     "a member is taken for a second side": PlantedFault(
         _FORCED_IN_VAIN, rules, "why_not_forced", _with_result(lambda _: _BOTH_SIDES), "Refused"
@@ -188,7 +188,7 @@ PLANTED_FAULTS = {
         _with_last_argument(lambda result: replace(result, crashed_in_shutdown=())),
         "Shut down as planned",
     ),
-    "a node's shutdown is done although the node has failed": PlantedFault(
+    "a server's shutdown is done although the server has failed": PlantedFault(
         _FAILURE_IN_SHUTDOWN, PowerWatch, "note", lambda _: lambda *_args: None, "Took"
     ),
     "the status halves the lost time": PlantedFault(

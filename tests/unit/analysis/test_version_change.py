@@ -80,7 +80,7 @@ def test_moving_to_2016_takes_the_settings_of_the_era_along():
     assert (moved.cluster.heartbeat.same_subnet_threshold, moved.cluster.heartbeat.cross_subnet_threshold) == (10, 20)
     assert moved.cluster.enabler.version == "4.2.1"
     assert [str(note) for note in notes] == [
-        "Windows Server 2016 on all nodes",
+        "Windows Server 2016 on all servers",
         "Datacenter edition instead of Enterprise",
         "dynamic quorum on",
         "the primary site as the preferred site",

@@ -41,6 +41,6 @@ def test_older_versions_are_not_licensed_by_core():
 def test_equal_nodes_are_described_by_size_and_unequal_ones_by_totals():
     design = cluster(2, 24, 768)
 
-    assert str(hardware_of(design).size_text) == "4 nodes × 48 cores, 768\u00a0GiB"
+    assert str(hardware_of(design).size_text) == "4 servers × 48 cores, 768\u00a0GiB"
     smaller = changed(design, "nodes", "s1", memory_mib=512 * 1024)
-    assert str(hardware_of(smaller).size_text) == "4 nodes with 192 cores, 2,816\u00a0GiB in total"
+    assert str(hardware_of(smaller).size_text) == "4 servers with 192 cores, 2,816\u00a0GiB in total"

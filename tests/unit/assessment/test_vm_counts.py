@@ -44,7 +44,7 @@ def test_without_switches_and_quorum_all_vms_wait_for_a_switch(san):
     assert str(consequence(design, TierLine((), worst(design, BOTH)))) == "8 VMs stay off until the repair."
     assert differences(design, BOTH) == []
     repaired = run(design, script(BOTH, "+switch:switch-p-b@600"))
-    assert any("No node has a network" in str(step.text) for step in repaired.steps)
+    assert any("No server has a network" in str(step.text) for step in repaired.steps)
     assert not repaired.still_down
 
 

@@ -79,8 +79,8 @@ def test_a_time_counts_from_the_action_before(design):
         ("drian p1", "“drian” is not an action; nearest: drain"),
         ("xyzzy", "available: migrate, quick"),
         ("migrate SQL Sever s1", "has no VM “SQL Sever”; nearest: SQL Server"),
-        ("migrate SQL Server Hots", "has no node “Hots”; nearest: Host"),
-        ("drain site-p", "has no node “site-p”; available: p1, p2, and s1"),
+        ("migrate SQL Server Hots", "has no server “Hots”; nearest: Host"),
+        ("drain site-p", "has no server “site-p”; available: p1, p2, and s1"),
         ("fail link:link-lam", "has no target “link:link-lam”; nearest: link:link-lan"),
         ("repair node:p1+s1", "has no target “s1”; nearest: node:s1"),
         ("shutdown P2", "The name “P2” is ambiguous: p2 and vm-04"),
@@ -206,7 +206,7 @@ def test_a_generated_scenario_can_be_typed_as_its_actions(name, tmp_path):
 
     typed = [it["action"] + ("" if it["after_s"] is None else f"@{it['after_s']}") for it in generated["actions"]]
     replayed = json.loads(simulate(tmp_path / "a.geocluster", *typed, options=["--json"]).stdout)
-    assert generated["headline"].startswith("All VMs are running on their original nodes.")
+    assert generated["headline"].startswith("All VMs are running on their original servers.")
     assert replayed["fingerprint"] == generated["fingerprint"]
 
 
@@ -278,7 +278,7 @@ def test_the_captions_are_listed_in_order_and_printed(file):
     captions = result["captions"]
     times_s = [caption["time_s"] for caption in captions]
 
-    assert captions[1] == {"time_s": 0, "title": "Failure: node P2", "detail": None}
+    assert captions[1] == {"time_s": 0, "title": "Failure: server P2", "detail": None}
     assert times_s == sorted(times_s)
     assert f"{captions[-1]['title']}. {captions[-1]['detail']}" == result["headline"]
     table = simulate(file, "fail node:p2", options=("--captions",)).stdout.decode().splitlines()

@@ -41,7 +41,7 @@ def test_the_same_in_words(path, capsys):
 
     printed = capsys.readouterr().out
     assert "changed: P2: Votes 1 → 0" in printed
-    assert "node S1: N, now Q" in printed
+    assert "server S1: N, now Q" in printed
 
 
 @pytest.mark.every_case

@@ -17,7 +17,7 @@ def file(tmp_path_factory):
     """A project whose first variant has its own ``node-loss``."""
     first, second = built(Blueprint(2, 1, vms=1)), built(Blueprint(1, 1, vms=1))
     actions = (Action(kind=ActionKind.FAIL, target="node:s1"),)
-    own = Scenario(id="node-loss", name="The standby node", design=first.id, actions=actions)
+    own = Scenario(id="node-loss", name="The standby server", design=first.id, actions=actions)
     path = tmp_path_factory.mktemp("names") / "project.geocluster"
     save(Project(designs=(first, second), scenarios=(own,)), path)
     return path

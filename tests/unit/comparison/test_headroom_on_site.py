@@ -44,7 +44,7 @@ def test_half_a_percent_is_not_rounded_away_and_is_blamed_on_the_node():
     variant = Assessment(nearly_full())
 
     assert plain(judged_table(variant).overall(RowId.MEMORY).detail) == "0.5 % stays free on site if a server fails"
-    assert list(map(plain, drawbacks(variant))) == ["If a node fails, only 0.5 % of memory stays free."]
+    assert list(map(plain, drawbacks(variant))) == ["If a server fails, only 0.5 % of memory stays free."]
 
 
 def test_without_the_target_the_average_is_judged():

@@ -12,6 +12,6 @@ def test_a_file_server_is_not_called_a_vm():
     endings = [ending_of(design, run(design, scenario)) for design in (two_plus_one(), with_role())]
 
     assert [str(ending.text) for ending in endings] == [
-        "All VMs are running on their original nodes. No VM was interrupted.",
-        "All roles are running on their original nodes. No role was interrupted.",
+        "All VMs are running on their original servers. No VM was interrupted.",
+        "All roles are running on their original servers. No role was interrupted.",
     ]

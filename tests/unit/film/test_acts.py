@@ -67,7 +67,7 @@ def test_an_action_that_overlaps_another_takes_over_when_it_starts():
     drain, failure = film.acts
     assert drain.length_s > 0
     assert film.cue_at(failure.start_s).time_us == 2_000_000
-    assert titles_in(film, failure)[0] == "Failure: node S2"
+    assert titles_in(film, failure)[0] == "Failure: server S2"
 
 
 def test_a_long_time_before_an_action_is_a_beat():
@@ -110,7 +110,7 @@ def test_patch_night_of_120_vms_plays_in_under_two_minutes_and_the_second_node_f
 
 
 def test_the_last_frame_has_room_for_all_notes():
-    notes = [msg("These VMs are to return to their home nodes: {vms}.", vms=f"note-{number}") for number in range(12)]
+    notes = [msg("These VMs are to return to their home servers: {vms}.", vms=f"note-{number}") for number in range(12)]
     film = played(*PATCH[:2], notes=notes)
     shown = " ".join(words_of(film.captioned(film.cue_at(film.length_s))))
     assert "The longest pause was" in shown

@@ -56,17 +56,17 @@ def migration() -> Film:
         (moves(to="p2"), (), "sql-01 is now on P2"),
         (moves(MovementKind.QUICK), (), "sql-01 is now on S1"),
         (moves(MovementKind.MOVE), (), "sql-01 is now on S1"),
-        (Movement(kind=MovementKind.DRAIN, node="p1"), (), "All VMs are running, 3 on other nodes"),
-        (Movement(kind=MovementKind.FAILBACK), (), "All VMs are running on their original nodes"),
+        (Movement(kind=MovementKind.DRAIN, node="p1"), (), "All VMs are running, 3 on other servers"),
+        (Movement(kind=MovementKind.FAILBACK), (), "All VMs are running on their original servers"),
         (
             moves(),
             (Action(kind=ActionKind.CANCEL, target="movement", at_ms=5000),),
             "sql-01 stays on P1",
         ),
-        (moves(), (fails("node:p1", 5),), "All VMs are running, 3 on other nodes"),
+        (moves(), (fails("node:p1", 5),), "All VMs are running, 3 on other servers"),
         (None, (fails("node:p1"),), "The VMs recovered automatically"),
         (None, (fails("site:site-p"),), "All VMs are down"),
-        (None, (), "All VMs are running on their original nodes"),
+        (None, (), "All VMs are running on their original servers"),
     ],
 )
 def test_every_run_is_narrated_in_order_from_opening_to_outcome(
@@ -150,7 +150,7 @@ def test_like_steps_of_many_vms_are_one_beat() -> None:
     narrated = titles(film_of(None, fails("node:p1")))
 
     assert narrated[1:-1] == [
-        "Failure: node P1",
+        "Failure: server P1",
         "3 VMs go down with P1",
         "P2 and S1 hear nothing from P1 for 5 s",
         "The cluster still has a majority, so it carries on",
@@ -172,7 +172,7 @@ def test_the_runbook_of_a_site_loss_is_narrated_in_one_beat_for_each_action() ->
     ]
     assert narrated[-2:] == [
         "6 VMs move to P1 and P2 in 12 min, without a restart",
-        "All VMs are running on their original nodes",
+        "All VMs are running on their original servers",
     ]
     assert film.length_s < 95
 

@@ -146,7 +146,7 @@ def test_a_recovery_by_forced_quorum_takes_the_time_of_the_manual():
 def test_a_paused_node_that_the_vms_wait_for_is_resumed_at_once():
     labels, runs = followed(replicated(1, 1, product="activecluster"), sequence("drain p1", "fail node:s1"))
 
-    assert labels[:2] == ["Resume P1", "Repair: node S1"]
+    assert labels[:2] == ["Resume P1", "Repair: server S1"]
     assert runs[0].left_down
     assert not runs[1].left_down
     assert runs[1].actions[-1].start_us == runs[0].total_us

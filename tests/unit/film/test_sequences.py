@@ -43,7 +43,7 @@ def test_a_migration_there_and_back_is_two_beats_on_the_whole_design():
     assert [title.partition(" in ")[0] for title in titles(timeline)[1:]] == [
         "VM-01 moves to S1",
         "VM-01 moves to P1",
-        "All VMs are running on their original nodes",
+        "All VMs are running on their original servers",
     ]
     assert not has_closeup(timeline)
     assert compare_with_lateral(DESIGN, timeline) is None
@@ -65,7 +65,7 @@ def test_the_diagram_does_not_call_a_site_failed_that_was_shut_down():
     frame = film.frame(film.cue_at(film.length_s))
 
     words = [text.text for item in frame.items for text, _ in texts_of(item.marks)]
-    assert words.count("switched off") == 4, "the site, two nodes and the array"
+    assert words.count("switched off") == 4, "the site, two servers and the array"
     assert not [word for word in words if "failed" in word]
 
 

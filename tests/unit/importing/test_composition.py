@@ -89,14 +89,14 @@ def test_without_hosts_two_nodes_are_planned_at_each_site_and_large_enough():
     assert found.design.label == "2+2"
     assert all(node.available_mib >= 20 * (16_384 + 152) for node in found.design.nodes)
     assert {vm.node for vm in found.design.vms} == {"p1", "p2"}
-    assert "The inventory lists no hosts; 2 nodes are planned at each site." in said(found)
+    assert "The inventory lists no hosts; 2 servers are planned at each site." in said(found)
 
 
 def test_a_single_host_gets_a_planned_twin_at_the_other_site():
     found = draft(Machine("a", host="only"), hosts=(Host("only", memory_mib=65_536),))
 
     assert [(node.name, node.memory_mib) for node in found.design.nodes] == [("only", 65_536), ("Planned 1", 65_536)]
-    assert any("1 node, identical to the largest host" in text for text in said(found))
+    assert any("1 server, identical to the largest host" in text for text in said(found))
 
 
 def test_hosts_that_only_machines_name_are_nodes_as_well():
@@ -120,7 +120,7 @@ def test_dynamic_memory_and_the_windows_of_the_hosts_are_kept():
     memory = found.design.vms[0].memory
     assert (memory.is_dynamic, memory.startup_mib, memory.minimum_mib, memory.maximum_mib) == (True, 2048, 512, 8192)
     assert {node.os for node in found.design.nodes} == {Era.W2012R2}
-    assert not any(text.startswith("Nodes run Windows") for text in said(found))
+    assert not any(text.startswith("Servers run Windows") for text in said(found))
 
 
 @pytest.mark.every_case
@@ -131,7 +131,7 @@ def test_surplus_hosts_are_left_out_and_surplus_vms_refused(monkeypatch):
 
     assert (len(found.design.nodes), len(found.design.vms)) == (128, 10)
     reasons = {str(line.reason) for line in found.skipped}
-    assert reasons == {"exceeds the limit of 64 nodes per site"}
+    assert reasons == {"exceeds the limit of 64 servers per site"}
     with pytest.raises(InventoryUnreadable, match="11 VMs are in scope"):
         draft(*(Machine(f"vm{n}") for n in range(11)))
 

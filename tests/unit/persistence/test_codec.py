@@ -102,7 +102,7 @@ def test_what_is_no_project_is_reported_in_a_sentence(data, code):
         ('"votes": 1', '"votes": "1"', "2+1, P1: Votes must be a whole number"),
         ('"memory_mib": 98304', '"memory_mib": ' + "9" * 4000, "2+1, P1: Memory must be at most"),
         ('"os": "2008r2sp1"', '"os": "2003"', "2+1, P1: Windows version must be one of 2008r2, 2008r2sp1"),
-        ('"nodes": [', '"nodes": [7,', "2+1: Nodes (entry 1) must be a group of fields"),
+        ('"nodes": [', '"nodes": [7,', "2+1: Servers (entry 1) must be a group of fields"),
         ('"name": "P1"', '"name": ""', "2+1, p1: Name must not be empty"),
         ('"designs": [', '"designs": 7, "x": [', "Designs must be a list"),
         ('"customer": "Obec"', '"customer": null', "Document: Customer must be text"),

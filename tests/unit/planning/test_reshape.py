@@ -85,7 +85,7 @@ def test_the_cloud_witness_is_offered_from_2016_on():
 
 @pytest.mark.parametrize(("primary", "secondary"), [(0, 1), (1, 0), (65, 1)])
 def test_numbers_that_no_site_can_hold_are_refused(primary, secondary):
-    with pytest.raises(DesignerError, match="must have 1 to 64 nodes"):
+    with pytest.raises(DesignerError, match="must have 1 to 64 servers"):
         shapes(_TWO_ONE, primary, secondary)
 
 

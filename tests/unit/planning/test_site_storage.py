@@ -75,13 +75,13 @@ def test_nodes_with_a_pool_get_memory_for_it():
 @pytest.mark.parametrize(
     ("options", "reason"),
     [
-        ("1+0", "2 to 16 nodes"),
-        ("17+0", "2 to 16 nodes"),
-        ("3+17 --storage other-replication", "2 to 16 nodes"),
+        ("1+0", "2 to 16 servers"),
+        ("17+0", "2 to 16 servers"),
+        ("3+17 --storage other-replication", "2 to 16 servers"),
         ("3+0 --era 2012r2", "2016 or later"),
         ("2+0 --era 2016 --copies 4", "2019 or later"),
-        ("3+0 --copies 4", "exactly two nodes"),
-        ("2+0 --copies 3", "at least three nodes"),
+        ("3+0 --copies 4", "exactly two servers"),
+        ("2+0 --copies 3", "at least three servers"),
         ("3+0 --witness disk", "no disk witness"),
         ("2+2 --storage activecluster", "needs --storage none"),
         ("2+2 --storage hyper-v-replica --replica-interval 86400", "another product"),

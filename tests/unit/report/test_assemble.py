@@ -293,7 +293,7 @@ def test_the_profiles_say_different_things(evidence: Evidence, high_level: Docum
 
     assert "Summary" in titles(high_level)
     assert "Summary" not in low
-    assert {"Node configuration", "Resource groups", "Test plan"} <= set(low)
+    assert {"Server configuration", "Resource groups", "Test plan"} <= set(low)
     assert {"Installation register", "Validation record", "Acceptance"} <= set(built)
     assert "Acceptance" not in low
 
@@ -368,7 +368,7 @@ def test_capacity_follows_the_vms_to_the_survivor(evidence: Evidence) -> None:
     What they want is the figure of the finding ME02.
     """
     low_level = tables(assemble(evidence, Profile.LLD, "", also=(Chapter.CAPACITY,)))
-    found = rows(low_level["Memory per node"])
+    found = rows(low_level["Memory per server"])
 
     assert [(row[0], row[1]) for row in found] == [
         *(("P1", "3"), ("P2", "3"), ("S1", "0")),
@@ -488,7 +488,7 @@ def test_the_address_plan_has_a_line_for_each_node_and_a_column_for_each_network
     planned = bare.evolve(nodes=(node.evolve(nics=nics), *bare.nodes[1:]))
 
     _, nodes = _address_plan(planned, Profile.LLD)
-    assert [str(column.title) for column in nodes.columns] == ["Node", *(network.name for network in bare.networks)]
+    assert [str(column.title) for column in nodes.columns] == ["Server", *(network.name for network in bare.networks)]
     assert [str(text) for text in nodes.rows[0][1:]] == [f"10.0.{at}.11" for at in range(len(nics))]
     assert [str(text) for text in nodes.rows[1][1:]] == [f"10.0.{at}.12 (proposed)" for at in range(len(nics))]
 
@@ -497,7 +497,7 @@ def test_the_address_plan_has_a_line_for_each_node_and_a_column_for_each_network
 def test_missing_addresses_are_proposed_in_the_design_and_blank_in_the_record_of_what_was_built() -> None:
     bare = build(Blueprint(1, 1, vms=2))
 
-    assert str(_address_plan(bare, Profile.LLD)[1].caption) == "Node addresses (proposed)"
+    assert str(_address_plan(bare, Profile.LLD)[1].caption) == "Server addresses (proposed)"
     _, nodes, names = _address_plan(bare, Profile.AS_BUILT)
     assert {cell for row in nodes.rows for cell in row[1:]} == {""}
     assert [str(row[2]) for row in names.rows] == ["", "", ""]  # the cluster and its two VMs

@@ -28,7 +28,7 @@ def test_a_pdf_has_the_size_of_the_picture_its_words_and_only_embedded_fonts():
 
     assert float(page.mediabox.width) == pytest.approx(SCENE.bounds.width + 2 * MARGIN, abs=1.1)
     text = page.extract_text()
-    assert "2 nodes · 2 votes" in text
+    assert "2 servers · 2 votes" in text
     assert "sync · " in text
     fonts = [font.get_object() for font in page["/Resources"]["/Font"].get_object().values()]
     assert fonts

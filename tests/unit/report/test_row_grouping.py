@@ -23,12 +23,12 @@ def test_losses_of_nodes_that_do_the_same_are_one_row(large: Design) -> None:
     shown = list(merge_failure_rows(large, rows))
 
     assert [ENGLISH.render(row.title) for row in shown[:3]] == [
-        "any node at the primary site",
-        "any node at the secondary site",
-        "any two nodes, one at each site",
+        "any server at the primary site",
+        "any server at the secondary site",
+        "any two servers, one at each site",
     ]
     assert len(shown) == len(rows) - 24 + 3
-    assert ENGLISH.render(shown[0].verdict.reason).startswith("For example node P1: ")
+    assert ENGLISH.render(shown[0].verdict.reason).startswith("For example server P1: ")
 
 
 def test_a_node_that_differs_keeps_all_of_its_kind_apart(large: Design) -> None:
@@ -47,7 +47,7 @@ def test_nodes_of_which_one_has_more_vms_are_one_row_with_the_longest_outage() -
 
     shown = next(merge_failure_rows(uneven, rows))
 
-    assert ENGLISH.render(shown.title) == "any node at the primary site"
+    assert ENGLISH.render(shown.title) == "any server at the primary site"
     assert shown.verdict.outage_us == max(row.verdict.outage_us or 0 for row in rows[:4])
 
 

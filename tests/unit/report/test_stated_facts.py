@@ -111,7 +111,7 @@ def test_the_name_of_a_format_is_no_reason():
 
 @pytest.mark.parametrize(("product", "is_printed"), [("s2d-stretch", True), ("activecluster", False)])
 def test_an_imports_assumption_about_pools_is_printed_only_for_a_design_with_one(product, is_printed):
-    sentence = "Storage Spaces Direct is assumed to take 16\u00a0GiB on each node."
+    sentence = "Storage Spaces Direct is assumed to take 16\u00a0GiB on each server."
     design = on_storage(product, witness=WitnessPlace.NONE, vms=6)
 
     assert (sentence in printed(with_sentences(design, (sentence, "–")))) is is_printed
@@ -120,7 +120,7 @@ def test_an_imports_assumption_about_pools_is_printed_only_for_a_design_with_one
 def test_what_an_import_assumed_for_its_own_variant_is_not_printed_for_another():
     imported = loaded(0, None).evolve(id="imported", description="Imported from CSV: 0 hosts and 45 VMs.")
     proposed = imported.evolve(id="proposed", description="")
-    text = "The inventory lists no hosts; 2 nodes are planned at each site."
+    text = "The inventory lists no hosts; 2 servers are planned at each site."
     project = with_sentences(imported, (text, "–")).evolve(designs=(imported, proposed))
 
     assert [len(printed_entries(project, design)) for design in project.designs] == [1, 0]

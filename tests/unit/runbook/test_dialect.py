@@ -96,7 +96,7 @@ def test_the_oldest_node_decides_what_is_spoken(era: Era, dialect: Dialect) -> N
 def test_commands_that_a_node_does_not_know_are_reported_first() -> None:
     old = design(1, 1, vms=1, era=Era.W2008R2SP1)
 
-    assert "some nodes run an older version" in str(assemble(old, Dialect.W2016).errors[0])
+    assert "some servers run an older version" in str(assemble(old, Dialect.W2016).errors[0])
     assert not any("older version" in str(error) for error in assemble(old, Dialect.W2008R2).errors)
 
 

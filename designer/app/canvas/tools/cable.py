@@ -46,7 +46,7 @@ class _CableDrag(LinkDrag):
             return super().connect(target, repeats=repeats)
         switch, other = ends
         if isinstance(other, Node) and other.site != switch.site:
-            self._host.show_hint(msg("Drop the cable on a switch of the node's site."))
+            self._host.show_hint(msg("Drop the cable on a switch of the server's site."))
             return False
         self.drop()
         if isinstance(other, Node):

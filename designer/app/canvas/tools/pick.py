@@ -83,7 +83,7 @@ class PickTool(SelectingTool):
         elif self._is_cabling:
             switch_id = self._switch_at(pointer.at)
             self._host.adorn(wire=Wire(pressed.at, pointer.at, True if switch_id else None), target=switch_id)
-            self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the node's site."))
+            self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the server's site."))
 
     def _start_drag(self, design: Design, pressed: Pointer) -> None:
         element_id, at = self._clicked.element_id, pressed.at

@@ -160,7 +160,7 @@ class SelectTool(SelectingTool):
             if drag is not None:
                 self._commit_drag(gesture, drag.command)
             elif gesture is _Gesture.CARRYING_VM and not self._is_on_node(pointer):
-                self._host.show_hint(msg("Drop the VM on a node."))
+                self._host.show_hint(msg("Drop the VM on a server."))
         self._pressed = None
 
     def _commit_drag(self, gesture: _Gesture, command: Command) -> None:

@@ -63,7 +63,7 @@ class ClusterPage(EnablerPage):
             self._drawn = design
             self.picture.show_design(design)
         state = msg(
-            "Nodes with the service: {installed} of {nodes} · Configured groups: {configured} of {groups}",
+            "Servers with the service: {installed} of {nodes} · Configured groups: {configured} of {groups}",
             installed=sum(node.cluster_enabler_installed for node in design.nodes),
             nodes=len(design.nodes),
             configured=sum(service.configured for service in detect_services(design)),

@@ -23,11 +23,11 @@ class DiscoveryPage(EnablerPage):
     """A row for each node and array that it reaches, above the LUNs of the selected row."""
 
     def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
-        intro = msg("Each node reports the arrays and LUNs that it sees. It needs a path to the array at its site.")
+        intro = msg("Each server reports the arrays and LUNs that it sees. It needs a path to the array at its site.")
         super().__init__(context, draft, intro)
         self._seen: list[tuple[Node, SeenArray | None]] = []
-        headings: tuple[Message, ...] = (msg("Node"), msg("Site"), msg("Array"), msg("SAN paths"), msg("LUNs"))
-        self.nodes = self._table(msg("Nodes"), headings, (3, 5, 7, 4, 6))
+        headings: tuple[Message, ...] = (msg("Server"), msg("Site"), msg("Array"), msg("SAN paths"), msg("LUNs"))
+        self.nodes = self._table(msg("Servers"), headings, (3, 5, 7, 4, 6))
         headings = (msg("LUN"), msg("Size"), msg("Role"), msg("Access"), msg("Pair state"), msg("Other copy"))
         self.luns = self._table(msg("LUNs"), headings, (5, 3, 2, 4, 4, 4), numeric={1})
         self.caption = ElidedLabel(role="dim")
@@ -85,19 +85,19 @@ class InstallPage(EnablerPage):
     """What is installed already, and what finishing installs."""
 
     def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
-        intro = msg("The Cluster Enabler service is installed on every node and then enabled as a cluster resource.")
+        intro = msg("The Cluster Enabler service is installed on every server and then enabled as a cluster resource.")
         super().__init__(context, draft, intro)
         headings: tuple[Message, ...] = (
-            msg("Node"),
+            msg("Server"),
             msg("Site"),
             msg("Operating system"),
             msg("Product"),
             msg("State"),
         )
-        self.nodes = self._table(msg("Nodes"), headings, (3, 5, 7, 5, 6))
+        self.nodes = self._table(msg("Servers"), headings, (3, 5, 7, 5, 6))
         headings = (msg("Resource"), msg("Possible owners"), msg("State"))
         self.resource = self._table(msg("Cluster resource"), headings, (8, 12, 6))
-        extend(self.column, section_head(context, msg("Service on the nodes")), self.nodes, gap(8))
+        extend(self.column, section_head(context, msg("Service on the servers")), self.nodes, gap(8))
         extend(self.column, section_head(context, msg("Cluster resource")), grows(self.resource))
         self.first_control = self.nodes
 
@@ -117,7 +117,7 @@ class InstallPage(EnablerPage):
         self.column.setStretchFactor(self.nodes, len(rows))
         is_enabled = all(node.cluster_enabler_installed for node in design.nodes)
         state = self._cell(msg("Already enabled"), Role.ONLINE) if is_enabled else self._planned(msg("Will be enabled"))
-        owners = self._cell(msg_n("{n} node", "{n} nodes", len(design.nodes)))
+        owners = self._cell(msg_n("{n} server", "{n} servers", len(design.nodes)))
         self.resource.facts.change([FactRow((self._cell("Cluster Enabler Service", bold=True), owners, state))])
 
     def _planned(self, text: Message) -> FactCell:

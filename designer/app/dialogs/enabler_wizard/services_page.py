@@ -27,7 +27,7 @@ class ServicesPage(EnablerPage):
         self.services.setAccessibleName(context.text(msg("Detected services")))
         self.services.setRootIsDecorated(False)
         self.services.setUniformRowHeights(True)
-        headings = (msg("Service"), msg("Type"), msg("Node"), msg("LUNs"), msg("State"))
+        headings = (msg("Service"), msg("Type"), msg("Server"), msg("LUNs"), msg("State"))
         self.services.setHeaderLabels([context.text(heading) for heading in headings])
         head = self.services.header()
         head.setStyleSheet("QHeaderView::section { padding-left: 6px; }")

@@ -123,7 +123,7 @@ class FileList(QWidget):
     def follow_design(self, design: Design) -> None:
         """Offer what can be written of the exported variant."""
         choose(self.dialect, dialect_of(design).value)
-        no_node = None if design.nodes else msg("Add a node first.")
+        no_node = None if design.nodes else msg("Add a server first.")
         diagram, animation = (self._shown.diagram, self._shown.animation) if self._shown else (None, None)
         self._refusals = {
             Deliverable.RUNBOOK: no_node,

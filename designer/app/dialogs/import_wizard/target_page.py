@@ -51,7 +51,7 @@ from designer.report.terms import WITNESS_PLACE
 
 _COLUMNS = (
     (msg("Variant"), 150),
-    (msg("Node size"), 160),
+    (msg("Server size"), 160),
     (msg("Memory"), 70),
     (msg("vCPUs per core"), 70),
     (msg("Limited by"), 0),
@@ -80,7 +80,7 @@ class TargetPage(QWidget):
         self.button.changed.connect(self._note_own_setup)
         others = Form(context, label_width=130, field_width=250)
         others.heading(msg("Other variants"))
-        self.each_architecture = others.flag(msg("Propose storage and node counts"))
+        self.each_architecture = others.flag(msg("Propose storage and server counts"))
         self._counts = CountsField(context, others, self.button)
         self.counts = self._counts.line
         self._offer_what_applies()
@@ -118,9 +118,9 @@ class TargetPage(QWidget):
         self.one_location = form.flag(msg("Both sites in one location"))
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)
-        form.heading(msg("Nodes"))
-        self.node_size = form.choice(msg("Node size"))
-        self.node_memory = form.number(msg("Memory per node"), 0, _MAX_GIB, "GiB")
+        form.heading(msg("Servers"))
+        self.node_size = form.choice(msg("Server size"))
+        self.node_memory = form.number(msg("Memory per server"), 0, _MAX_GIB, "GiB")
         for field in (self.volumes, self.node_memory):
             field.setSpecialValueText(text(msg("automatic")))
         choose(self.era, OFFERED[0].usual_era.value)

@@ -31,7 +31,7 @@ class VariantSource(IntEnum):
 
 
 _TITLES = {
-    VariantSource.COUNTS: msg("Other node counts"),
+    VariantSource.COUNTS: msg("Other server counts"),
     VariantSource.PROPOSALS: msg("Proposed for the client"),
     VariantSource.EMPTY: msg_in("a variant", "Empty"),
 }
@@ -56,7 +56,7 @@ class AddVariantsDialog(Dialog):
         self.counts = self._counts_page()
         self.proposals = ProposalPage(controller, context)
         self.proposals.changed.connect(self._update_button)
-        hint = msg("You draw it yourself. It gets the client's requirements, and the VMs with its first node.")
+        hint = msg("You draw it yourself. It gets the client's requirements, and the VMs with its first server.")
         empty = EmptyState(context, "sitemap", msg("An empty canvas"), hint)
         self._pages = stack(self.counts or QWidget(), self.proposals, empty)
 
@@ -123,7 +123,7 @@ class AddVariantsDialog(Dialog):
     def _source_actions(self) -> dict[VariantSource, QAction]:
         refusals: dict[VariantSource, Message] = {}
         if self.counts is None:
-            refusals[VariantSource.COUNTS] = msg("Add a node first.")
+            refusals[VariantSource.COUNTS] = msg("Add a server first.")
         if not sizable_designs(self._controller.project, ""):
             refusals[VariantSource.PROPOSALS] = msg("Add or import VMs first; the variants are sized for them.")
         group = QActionGroup(self)

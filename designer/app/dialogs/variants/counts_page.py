@@ -57,7 +57,7 @@ class CountsPage(QWidget):
         self.options = ProductOptions(context, form)
         if choice := storage_choice_of(design):
             self.options.show_schedule(choice.interval_s, choice.product_name)
-        form.heading(msg("Sites and nodes"))
+        form.heading(msg("Sites and servers"))
         self._counts = CountsField(context, form, self.button)
         self.line = self._counts.line
         suggested = _suggested_counts(design, shape, controller.project.designs)

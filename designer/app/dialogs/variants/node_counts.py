@@ -31,7 +31,7 @@ class CountsField:
     def __init__(self, context: AppContext, form: Form, button: SetupButton) -> None:
         self._context, self._button = context, button
         self._setup = button.setup
-        self.line = form.line(msg("Nodes per site"))
+        self.line = form.line(msg("Servers per site"))
         self.line.setToolTip(context.text(COUNTS_HINT))
         self._hint = form.note(button.setup.offer.counts_hint)
 
@@ -59,7 +59,7 @@ def _parse_counts(text: str, implied: str) -> tuple[Variant, ...]:
     found = (_COUNTS.fullmatch(part + implied if part.isdigit() else part) for part in parts)
     matches = [match for match in found if match and match[3] in {"", *_BY_SUFFIX}]
     if not parts or len(matches) < len(parts):
-        message = msg("Enter the nodes at the primary and secondary site, such as 2+2, or a list: 3+3, 4+2, 2+2.")
+        message = msg("Enter the servers at the primary and secondary site, such as 2+2, or a list: 3+3, 4+2, 2+2.")
         raise DesignerError("node-counts", message)
     counts = tuple(
         dict.fromkeys(
@@ -79,7 +79,7 @@ def variant_facts(design: Design) -> tuple[Message | str, ...]:
     sizes = tuple(memory_text(size) for size in dict.fromkeys(node.memory_mib for node in design.nodes))
     return (
         design.label,
-        msg_n("{n} node with {memory}", "{n} nodes with {memory}", len(design.nodes), memory=sizes),
+        msg_n("{n} server with {memory}", "{n} servers with {memory}", len(design.nodes), memory=sizes),
         *([msg("configured votes: {votes}", votes="+".join(map(str, votes)))] if votes else []),
         role_counts(design.vms),
     )

@@ -525,7 +525,7 @@ class SimulatePage(QWidget):
             self._compute(RunRequest(design, self.column.chooser.offers[0].scenario))
         else:
             self._request = None
-            self._show_message(msg("Nothing to simulate yet"), msg("Add a node in Design mode."))
+            self._show_message(msg("Nothing to simulate yet"), msg("Add a server in Design mode."))
 
     def _forget_run(self) -> None:
         self.playback.pause()

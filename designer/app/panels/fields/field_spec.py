@@ -22,7 +22,7 @@ _SHORT: dict[str, Message] = {
     "migration.smb_saving_percent": msg_in("field", "SMB saving"),
     "resiliency.storage_timeout_s": msg_in("field", "Storage timeout"),
     "quorum.core_group_site": msg_in("field", "Core group site"),
-    "resiliency.isolation": msg_in("field", "Node isolation"),
+    "resiliency.isolation": msg_in("field", "Server isolation"),
     "resiliency.period_s": msg_in("field", "Resiliency period"),
     "migration.parallel": msg_in("field", "Concurrent"),
     "migration.tcp_tolerance_ms": msg_in("field", "TCP tolerance"),

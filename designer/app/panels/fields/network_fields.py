@@ -179,7 +179,7 @@ ISCSI_RATE = FieldSpec(
     EditorKind.COMPUTED,
     q.RATE,
     computed=_path_rate,
-    source=msg("From the node's ports"),
+    source=msg("From the server's ports"),
     source_ids=_path_node_ids,
 )
 

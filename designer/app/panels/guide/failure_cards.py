@@ -23,7 +23,7 @@ lazy from designer.comparison.summary.if_this_fails import if_this_fails
 _CHANNEL = "if this fails"
 _HEIGHT = 60
 _TITLES: tuple[Message | SiteText, ...] = (
-    msg("A node"),
+    msg("A server"),
     SiteText(msg("A site"), msg("A rack")),
     msg("A link, switch or witness"),
 )

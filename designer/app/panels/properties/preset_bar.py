@@ -23,9 +23,9 @@ from designer.model.design import Element
 from designer.model.node import Node
 
 _SCOPES = {
-    ServerScope.SITE: msg("All nodes of this site"),
-    ServerScope.VARIANT: msg("All nodes of this variant"),
-    ServerScope.PROJECT: msg("All nodes of all variants"),
+    ServerScope.SITE: msg("All servers of this site"),
+    ServerScope.VARIANT: msg("All servers of this variant"),
+    ServerScope.PROJECT: msg("All servers of all variants"),
 }
 
 

@@ -29,7 +29,7 @@ class PortButtons(QWidget):
         self.menu.aboutToShow.connect(self._list_ports)
         self.remove.setMenu(self.menu)
         self.setLayout(row(self.add, self.remove))
-        self.setToolTip(context.text(msg("For the selected node")))
+        self.setToolTip(context.text(msg("For the selected server")))
         controller.selection_changed.connect(self._enable)
         controller.document_changed.connect(self._enable)
         self._enable()

@@ -256,7 +256,7 @@ def edit(
         text = next((str(state) for state, name in entries if folded(name) == folded(text.strip())), text)
     spec = narrowed(element, spec)
     if is_missing(element, spec):
-        raise ValueError(msg("the node has no such adapter or port"))
+        raise ValueError(msg("the server has no such adapter or port"))
     value = parsed(design, spec, text, language, over=over)
     vm = element.evolve(priority=value) if spec.path == "priority" else None
     if isinstance(vm, VirtualMachine) and start_priority(design, vm) is not value:

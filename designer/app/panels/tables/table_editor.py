@@ -57,12 +57,12 @@ _MAX_MEASURED_ROWS = 50
 """The maximum number of rows measured for column widths."""
 _ADD_TO_SELECTION = QItemSelectionModel.SelectionFlag.Select
 _TITLES: dict[Rows, Message] = {
-    Rows.NODES: msg("Nodes"),
+    Rows.NODES: msg("Servers"),
     Rows.VMS: msg("Virtual machines"),
     Rows.LUNS: msg("LUN pairs"),
     Rows.NETWORKS: msg("Networks"),
-    Rows.ADAPTERS: msg("Node adapters"),
-    Rows.PORTS: msg("Node ports"),
+    Rows.ADAPTERS: msg("Server adapters"),
+    Rows.PORTS: msg("Server ports"),
 }
 _PANEL_KINDS = (Rows.NODES, Rows.LUNS, Rows.NETWORKS, Rows.ADAPTERS, Rows.PORTS)
 PASTE_HINT = msg("Paste from Excel; a header row maps the columns")

@@ -38,7 +38,7 @@ class VmSheet(QWidget):
         self.back = push_button(
             context, msg_in("wizard", "Back"), controller.leave_vm_sheet, icon="arrow-left", tip=msg("Back (Esc)")
         )
-        self.filter = filter_field(context, msg("Filter the VMs"), msg("Filter by name, tier, node or OS"))
+        self.filter = filter_field(context, msg("Filter the VMs"), msg("Filter by name, tier, server or OS"))
         self.filter.setFixedWidth(_FILTER_WIDTH)
         self.totals = ElidedLabel(role="title")
         self.set_tier = push_button(context, msg("Set tier"), tip=msg("Puts the VMs of the selected rows in one tier"))

@@ -76,7 +76,7 @@ class UpdateFromInventory(BaseCommand, frozen=True):
 def why_not_updatable(project: Project) -> Message | None:
     if project.estate is not None and not project.estate.file:
         return msg("The names were replaced with numbers on import, so the VMs cannot be matched. Import anew.")
-    return None if any(map(can_hold_vms, project.designs)) else msg("No variant has a node to run the VMs.")
+    return None if any(map(can_hold_vms, project.designs)) else msg("No variant has a server to run the VMs.")
 
 
 def remembered_tiers(project: Project) -> ColumnChoices:

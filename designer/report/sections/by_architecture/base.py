@@ -61,7 +61,7 @@ class ArchitectureWriter(ABC):
     largest_view_scale = 1.0
     glossary: ClassVar[dict[str, Message]] = {
         "fabric": msg("the storage network between servers and arrays"),
-        "witness": msg("an additional quorum vote that belongs to no node; it breaks a tie between the nodes"),
+        "witness": msg("an additional quorum vote that belongs to no server; it breaks a tie between the servers"),
     }
     forcing_advice = msg("Forcing quorum should be reserved to named administrators.")
     has_repair_procedure = True
@@ -131,7 +131,7 @@ class ArchitectureWriter(ABC):
         return witness_needs(design, msg("Witness"))
 
     def directory(self, design: Design) -> Iterable[Message | None]:
-        accounts = msg("The nodes and the cluster account {name} belong to one domain.", name=design.cluster.name)
+        accounts = msg("The servers and the cluster account {name} belong to one domain.", name=design.cluster.name)
         return *domain_sentences(design, accounts), *controller_sentences(design)
 
     def security(self, design: Design) -> Message:

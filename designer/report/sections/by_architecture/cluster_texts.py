@@ -23,7 +23,7 @@ from designer.report.content import Text
 from designer.resilience.cluster.votes import initial_votes
 from designer.resilience.evaluation.name_lists import named
 
-LOCAL_MAINTENANCE = msg("VMs move to another node of their cluster while they run")
+LOCAL_MAINTENANCE = msg("VMs move to another server of their cluster while they run")
 OUTSIDE_THE_CLUSTER = msg("At least one controller with DNS must run outside the cluster.")
 _SHARE = msg("with a file share witness")
 
@@ -51,7 +51,7 @@ def quorum_text(design: Design, *remarks: Message, unplaced: Message = _SHARE) -
     if design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
         return name_of_choice(QuorumMode.DISK_ONLY)
     votes = initial_votes(design)
-    voters = msg_n("{n} voting node", "{n} voting nodes", votes.total - votes.witness)
+    voters = msg_n("{n} voting server", "{n} voting servers", votes.total - votes.witness)
     parts = [
         with_commas(voters, witness_phrase(design, unplaced)),
         msg("votes needed: {need} of {total}", need=votes.need, total=votes.total),
@@ -96,7 +96,7 @@ def controllers_of(design: Design) -> list[str]:
 
 def controller_sentences(design: Design) -> Iterator[Message]:
     if controllers := controllers_of(design):
-        yield msg("Domain controllers on these nodes: {vms}.", vms=named(design, controllers))
+        yield msg("Domain controllers on these servers: {vms}.", vms=named(design, controllers))
 
 
 def name_services_need(design: Design, need: Message) -> tuple[Message, Message]:
@@ -106,14 +106,14 @@ def name_services_need(design: Design, need: Message) -> tuple[Message, Message]
 def witness_needs(cluster: Design, title: Message) -> Iterator[tuple[Message, Message]]:
     witness = cluster.witness
     if witness is not None and witness.kind is WitnessKind.CLOUD:
-        yield title, msg("An Azure storage account that every node reaches on TCP 443.")
+        yield title, msg("An Azure storage account that every server reaches on TCP 443.")
     elif witness and witness.kind is WitnessKind.FILE_SHARE and (host := witness.hosted_by or witness.site):
         name = cluster.name_of(host)
         where = msg("in {vm}", vm=name) if witness.hosted_by else at_site_text(name)
-        need = msg("A file share {where} that every node reaches on TCP 445.", where=where)
+        need = msg("A file share {where} that every server reaches on TCP 445.", where=where)
         if is_typed(witness.name):
             need = msg(
-                "The file share {name} {where}, which every node reaches on TCP 445.", name=witness.name, where=where
+                "The file share {name} {where}, which every server reaches on TCP 445.", name=witness.name, where=where
             )
         yield title, need
 

@@ -131,7 +131,7 @@ class StretchedWriter(ArchitectureWriter):
 def _members(design: Design) -> Message:
     """Say how many nodes each site or rack has, and where the witness is."""
     primary, secondary = (
-        msg_n("{n} node", "{n} nodes", design.node_count(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)
+        msg_n("{n} server", "{n} servers", design.node_count(role)) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)
     )
     parts = {"primary": primary, "secondary": secondary, "witness": witness_phrase(design, _OUTSIDE)}
     return SiteText(
@@ -184,13 +184,13 @@ def _paths(design: Design) -> Iterator[Message]:
     time = exact_duration_text(delay_ms * threshold * US_PER_MS)
     yield SiteText(
         msg(
-            "A node at the other site is declared down after {time} without a heartbeat, so any rerouting between the "
-            "sites must be faster than that.",
+            "A server at the other site is declared down after {time} without a heartbeat, so any rerouting between "
+            "the sites must be faster than that.",
             time=time,
         ),
         msg(
-            "A node in the other rack is declared down after {time} without a heartbeat, so any rerouting between the "
-            "racks must be faster than that.",
+            "A server in the other rack is declared down after {time} without a heartbeat, so any rerouting between "
+            "the racks must be faster than that.",
             time=time,
         ),
     ).in_document(design)

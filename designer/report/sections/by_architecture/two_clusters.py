@@ -124,9 +124,9 @@ class TwoClustersWriter(ArchitectureWriter):
     def directory(self, design: Design) -> Iterator[Message]:
         clusters = clusters_of(design)
         names = tuple(name for part in real_clusters(design) for name in self.accounts(design, part))
-        accounts = msg("The nodes and the computer accounts {names} belong to one domain.", names=names)
+        accounts = msg("The servers and the computer accounts {names} belong to one domain.", names=names)
         if len(names) == 1:
-            accounts = msg("The nodes and the cluster account {name} belong to one domain.", name=names[0])
+            accounts = msg("The servers and the cluster account {name} belong to one domain.", name=names[0])
         yield from domain_sentences(design, accounts)
         yield standby_name_services(design) or msg(
             "The standby site needs a domain controller and DNS that run before the first failover."

@@ -105,7 +105,7 @@ def _defaults(variant: AnalysedDesign) -> Iterator[Topic]:
     for setting in settings:
         values = {"name": setting.name, "value": setting.value, "default": setting.default}
         if setting.name == "ResiliencyDefaultPeriod":
-            changes.append(msg("The cluster waits {value} instead of {default} for a lost node ({name})", **values))
+            changes.append(msg("The cluster waits {value} instead of {default} for a lost server ({name})", **values))
         else:
             changes.append(msg("{name} = {value} (default: {default})", **values))
     if changes:

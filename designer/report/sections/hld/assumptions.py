@@ -136,7 +136,7 @@ def _backup(design: Design) -> Iterator[Topic]:
 def _times(assessment: Assessment) -> Iterator[Topic]:
     design = assessment.design
     timings, titles = design.cluster.timings, timing_titles(design)
-    yield msg("Concurrent VM starts per node"), str(timings.parallel_starts)
+    yield msg("Concurrent VM starts per server"), str(timings.parallel_starts)
     if assumes_default_period(design):
         yield msg("Resiliency period (Windows' default)"), exact_duration_text(isolation_us(design))
     for name in _TIMINGS:
@@ -159,7 +159,7 @@ def _reliability(assessment: Assessment) -> Iterator[Topic]:
     assumed = assumptions_of(known)
     if real_clusters(design):
         yield msg("Automatic failovers that succeed"), msg("{value}\u00a0%", value=_short(100 * assumed.coverage))
-    yield msg("Patching, per node and month"), msg("{value}\u00a0h", value=_short(assumed.window_h))
+    yield msg("Patching, per server and month"), msg("{value}\u00a0h", value=_short(assumed.window_h))
     titles: dict[PartKind, Message] = {
         PartKind.SERVER: msg("Server hardware"),
         PartKind.SYSTEM: msg("Host operating system"),

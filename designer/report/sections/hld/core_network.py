@@ -125,8 +125,8 @@ def _network_in_short(design: Design) -> _Row:
         text = sentences(msg("Ports for the uplinks: {ports}.", ports=ports), *routing, _no_bridging(design))
         return msg("Core network"), text
     if assumed_switches(design):
-        return msg("Core network"), msg("Ports for the uplinks, and cabling for the nodes.")
-    return msg("Network"), msg("Redundant switches and cabling for the nodes.")
+        return msg("Core network"), msg("Ports for the uplinks, and cabling for the servers.")
+    return msg("Network"), msg("Redundant switches and cabling for the servers.")
 
 
 def _latency(design: Design) -> Iterator[_Row]:

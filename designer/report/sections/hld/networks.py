@@ -75,8 +75,8 @@ def _crossing_traffic(design: Design) -> Message | None:
 def _switching(design: Design) -> Iterator[Message]:
     if not design.switches:
         yield msg(
-            "Switches, the nodes' ports and teams, and the Ethernet cabling are not part of this design. The failure "
-            "analysis assumes that the network within a site does not fail."
+            "Switches, the servers' ports and teams, and the Ethernet cabling are not part of this design. The "
+            "failure analysis assumes that the network within a site does not fail."
         )
         return
     for site in design.sites:
@@ -90,9 +90,9 @@ def _switching(design: Design) -> Iterator[Message]:
 def _teaming(design: Design) -> Iterator[Message]:
     single = [node.id for node in design.nodes if len({port.switch for port in node.team} - {None}) < 2]
     if single:
-        yield msg("These nodes have no team that spans two switches: {nodes}.", nodes=named(design, single))
+        yield msg("These servers have no team that spans two switches: {nodes}.", nodes=named(design, single))
     else:
-        yield msg("Every node has a team of ports that spans two switches and carries the traffic of the VMs.")
+        yield msg("Every server has a team of ports that spans two switches and carries the traffic of the VMs.")
     own = {nic.network for node in design.nodes for nic in node.nics if node.ports_of(nic) != node.team}
     if separate := [network.id for network in design.networks if network.id in own]:
         yield msg("These networks have ports of their own: {networks}.", networks=named(design, separate))

@@ -96,7 +96,7 @@ def backup_software_needs(design: Design) -> Iterator[Message]:
     if any(lun.csv for lun in design.luns):
         yield msg("The backup software must support Cluster Shared Volumes.")
     elif len(design.nodes) > 1 or real_clusters(design):
-        yield msg("The backup software must follow a VM to whichever node runs it.")
+        yield msg("The backup software must follow a VM to whichever server runs it.")
 
 
 def monitoring_section(design: Design) -> Section | None:
@@ -151,12 +151,12 @@ def _exposures(design: Design) -> Iterator[Message]:
         yield msg("Only the cluster account should write to the witness share, since it affects quorum.")
     yield sentences(
         writer_of(design).forcing_advice,
-        msg("The nodes also control the arrays' replication.") if enabler_pairs(design) else None,
+        msg("The servers also control the arrays' replication.") if enabler_pairs(design) else None,
     )
 
 
 def _alerts(design: Design) -> Iterator[Message]:
-    parts = [msg("nodes")]
+    parts = [msg("servers")]
     if design.network_links:
         parts.append(msg("links"))
     if design.san_links:
@@ -170,7 +170,7 @@ def _alerts(design: Design) -> Iterator[Message]:
     if any(lun.csv for lun in design.luns):
         yield msg("Free space is low, or a volume is unexpectedly in redirected access.")
     if design.vms and len(design.nodes) > 1:
-        yield msg("The VMs would no longer fit on the nodes that survive the worst failure.")
+        yield msg("The VMs would no longer fit on the servers that survive the worst failure.")
 
 
 def _copy_alerts(design: Design) -> Iterator[Message]:

@@ -58,7 +58,7 @@ def _nodes_table(design: Design) -> Table:
         reserve = UNKNOWN if node.is_unknown(HostSize.MEMORY) else memory_text(node.kept_by_parent_mib)
         alike[cpus, node_memory_text(node), reserve].append(node.id)
     columns = (
-        Column(msg("Nodes"), share=2),
+        Column(msg("Servers"), share=2),
         Column(msg("CPUs"), share=2),
         Column(msg("Memory"), Align.RIGHT),
         Column(msg("Host reserve"), Align.RIGHT),
@@ -73,9 +73,9 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     production = each_cluster(design)[0]
     yield msg("Normal operation"), tightest_pool(production, production.node_ids, production.vms)
     node_failures = survivors_after(design, FailureKind.NODE)
-    one_node = msg("After a node failure")
+    one_node = msg("After a server failure")
     if on_site_headrooms(design):
-        at_site = SiteText(msg("After a node failure, at its site"), msg("After a node failure, in its rack"))
+        at_site = SiteText(msg("After a server failure, at its site"), msg("After a server failure, in its rack"))
         one_node = at_site.in_document(design)
     whole = SiteText(msg("After a site failure"), msg("After a rack failure")).in_document(design)
     whole = msg("Standby, after failover") if replicated_vms(design) else whole
@@ -105,15 +105,15 @@ def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
     cases = [(title, pool) for title, pool in _cases(assessment) if pool is not None]
     today = (msg("Needed today"), msg("Result today")) if growth else (msg("Needed"), msg("Result"))
     grown = (msg("Needed after growth"), msg("Result after growth")) if growth else ()
-    titles = (msg("Nodes"), msg("Available"), *(today if not stages[0] else ()), *grown)
+    titles = (msg("Servers"), msg("Available"), *(today if not stages[0] else ()), *grown)
     fullest_memory = tuple(_fullest_memory_rows(design, stages)) if in_detail else ()
     use_rows = tuple(_cpu_use_rows(design, stages))
     note: Text = ""
     if in_detail:
         has_buffers = any(pool.wanted_mib != pool.needed_mib for _, pool in cases)
-        single_node = msg("A single node's row includes the VMs that restart on it, before any are moved.")
+        single_node = msg("A single server's row includes the VMs that restart on it, before any are moved.")
         note = sentences(
-            msg("The targets apply to the sum over the nodes that may run the VMs."),
+            msg("The targets apply to the sum over the servers that may run the VMs."),
             single_node if fullest_memory else None,
             msg("Available memory excludes the host reserve, and needed memory includes each VM's overhead."),
             msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
@@ -159,7 +159,7 @@ def _fullest_memory_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]
     if rooms and rooms[0] not in shown and hosts_left[rooms[0].lost] > 1:
         shown.append(rooms[0])
     for room in shown:
-        title = msg("Fullest node if {lost} fails", lost=site_text(design.name_of(room.lost)))
+        title = msg("Fullest server if {lost} fails", lost=site_text(design.name_of(room.lost)))
         yield title, "1", _gib(room.pool.available_mib), *_memory_cells(room.pool, stages)
 
 
@@ -179,7 +179,7 @@ def _cpu_rows(
     fullest = max(node_loads(design), key=lambda room: room.pool.vcpus_per_core, default=worst)
     if in_detail and fullest.pool.vcpus_per_core > worst.pool.vcpus_per_core:
         loads = ((_number(pool.vcpus), pool.ratio_text) for pool in map(fullest.pool.grown, stages))
-        title = msg("Busiest node if {lost} fails", lost=site_text(design.name_of(fullest.lost)))
+        title = msg("Busiest server if {lost} fails", lost=site_text(design.name_of(fullest.lost)))
         yield title, "1", _number(fullest.pool.cores), *_load_cells(loads)
 
 

@@ -138,13 +138,13 @@ def _vm_vlan_rows(design: Design, network: Network, *, by_hand: bool) -> Iterato
 def _node_addresses(design: Design, plan: AddressPlan | None, networks: Sequence[Network], name: str) -> Table:
     """One column for each network. If nothing is entered, the caption marks the proposals instead of every cell."""
     least = _ROOM_TO_WRITE if plan is None else 0
-    columns = (Column(msg("Node")), *(Column(network.name, least=least) for network in networks))
+    columns = (Column(msg("Server")), *(Column(network.name, least=least) for network in networks))
     ids = [network.id for network in networks]
     if plan is None or any(nic.address for node in design.nodes for nic in node.nics if nic.network in ids):
         rows = tuple(
             (Cell(node.name, strong=True), *(_address(plan, node, network) for network in ids)) for node in design.nodes
         )
-        return Table(msg("Node addresses"), columns, rows, name=name)
+        return Table(msg("Server addresses"), columns, rows, name=name)
     runs: list[list[Node]] = []
     for node in design.nodes:
         if len(design.nodes) > _MOST_LISTED and runs and _follows(plan, ids, runs[-1][-1], node):
@@ -155,9 +155,9 @@ def _node_addresses(design: Design, plan: AddressPlan | None, networks: Sequence
         (Cell(name_ranges(design, [node.id for node in run]), strong=True), *(_range(plan, n, run) for n in ids))
         for run in runs
     )
-    note = msg("The nodes of a row take the addresses in order. The Excel export lists every address.")
+    note = msg("The servers of a row take the addresses in order. The Excel export lists every address.")
     return Table(
-        _proposed(msg("Node addresses")), columns, rows, note if len(runs) < len(design.nodes) else "", name=name
+        _proposed(msg("Server addresses")), columns, rows, note if len(runs) < len(design.nodes) else "", name=name
     )
 
 

@@ -21,9 +21,9 @@ from designer.resilience.cluster.votes import count_votes, initial_votes
 
 _FAILURES = {
     msg("One drive fails"): (0, 1),
-    msg("One node fails"): (1, 0),
-    msg("A node and a drive in another fail"): (1, 1),
-    msg("Two nodes fail at once"): (2, 0),
+    msg("One server fails"): (1, 0),
+    msg("A server and a drive in another fail"): (1, 1),
+    msg("Two servers fail at once"): (2, 0),
 }
 """The numbers of failed nodes, and of other nodes with a failed drive."""
 
@@ -32,8 +32,8 @@ def local_storage_blocks(design: Design) -> Iterator[Block]:
     """Yield the principle and a table with a column for each pool, then a paragraph for each single host."""
     if pools := local_pools(design):
         principle = msg(
-            "Storage Spaces Direct joins the drives of a cluster's nodes into a pool, and mirrors each volume across "
-            "these nodes. Each of them can use every volume."
+            "Storage Spaces Direct joins the drives of a cluster's servers into a pool, and mirrors each volume "
+            "across these servers. Each of them can use every volume."
         )
         yield Paragraph(sentences(principle, *citations(("S100", "S101"))), name="pool-principle")
         facts = [dict(_pool_facts(cluster, pool)) for cluster, pool in pools]
@@ -80,10 +80,10 @@ def pool_notes(design: Design) -> Iterator[Message]:
 
 def _pool_facts(cluster: Design, pool: StoragePool) -> Iterator[tuple[Message, Cell | Text]]:
     size = capacity_of(cluster, pool)
-    yield msg("Nodes"), name_ranges(cluster, [node.id for node in cluster.nodes])
-    yield msg("Drives per node"), with_semicolons(*dict.fromkeys(map(drives_text, cluster.nodes)))
+    yield msg("Servers"), name_ranges(cluster, [node.id for node in cluster.nodes])
+    yield msg("Drives per server"), with_semicolons(*dict.fromkeys(map(drives_text, cluster.nodes)))
     is_nested = copies_per_node(cluster) > 1
-    yield msg("Copies"), msg("4 (nested mirror, two in each node)") if is_nested else str(pool.copies)
+    yield msg("Copies"), msg("4 (nested mirror, two in each server)") if is_nested else str(pool.copies)
     yield msg("Raw capacity"), gib_text(size.raw_gib)
     yield msg("Reserve for repairs"), gib_text(size.reserve_gib)
     yield msg("Usable capacity"), gib_text(size.usable_gib)

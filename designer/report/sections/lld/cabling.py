@@ -25,11 +25,11 @@ from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, 
 from designer.report.row_grouping import name_ranges
 
 _SERIES = msg(
-    "A row with several nodes or ports is a series: the first takes the first number, the next the second, and so on. "
-    "The Excel export lists every cable."
+    "A row with several servers or ports is a series: the first takes the first number, the next the second, and so "
+    "on. The Excel export lists every cable."
 )
 _PEERS = {
-    CableUse.HOST: msg("Nodes"),
+    CableUse.HOST: msg("Servers"),
     CableUse.ARRAY: msg("Arrays"),
     CableUse.PEER: msg("Peer link"),
     CableUse.ROUTE: msg("Inter-site link"),
@@ -187,7 +187,7 @@ def _switch_ports(design: Design) -> Table:
         Column("PFC"),
     )
     note = sentences(
-        msg("The nodes' teams are switch-independent: do not put their ports into a port channel (LACP)."),
+        msg("The servers' teams are switch-independent: do not put their ports into a port channel (LACP)."),
         msg("Where an array does not tag, use an access port of its VLAN.") if design.arrays else None,
     )
     return Table(msg("Switch port configuration"), columns, tuple(rows), note, name="switch-ports")

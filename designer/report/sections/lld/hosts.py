@@ -50,7 +50,7 @@ def host_networking_section(design: Design) -> Section | None:
     blocks: list[Block] = []
     for (team, adapters), nodes in alike.items():
         names = name_ranges(design, nodes)
-        blocks.append(Facts(((msg("Nodes"), names), *team), name=f"team-{nodes[0]}"))
+        blocks.append(Facts(((msg("Servers"), names), *team), name=f"team-{nodes[0]}"))
         caption = msg("Host adapters of {nodes}", nodes=names)
         blocks.append(Table(caption, columns, adapters, _guests(design), name=f"adapters-{nodes[0]}"))
     return Section(msg("Host networking"), (*blocks, _qos(design)), name="hosts") if blocks else None
@@ -117,7 +117,7 @@ def _qos(design: Design) -> Block:
     table.add("PFC", lambda kind: yes_or_no(kind.pfc))
     note = sentences(
         msg(
-            "RoCE needs these classes on the nodes and on every switch port that carries it. The values are "
+            "RoCE needs these classes on the servers and on every switch port that carries it. The values are "
             "Microsoft's guidance for Azure Local."
         ),
         *citations((QOS_SOURCE,)),
@@ -130,4 +130,4 @@ def _without_roce(design: Design) -> Message:
     if any(network.rdma is Rdma.IWARP for network in design.networks):
         text = msg("Priority flow control and ETS are optional for iWARP, and this design does not use them.")
         return sentences(text, *citations((QOS_SOURCE,)))
-    return msg("No network uses RDMA, so the ports to the nodes need no priority flow control or ETS.")
+    return msg("No network uses RDMA, so the ports to the servers need no priority flow control or ETS.")

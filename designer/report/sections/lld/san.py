@@ -62,9 +62,9 @@ def _portals(design: Design) -> Table:
         Column("VLAN", Align.RIGHT),
         Column(msg("Subnet")),
         Column(msg("Portals (TCP 3260)"), share=2),
-        Column(msg("Nodes")),
+        Column(msg("Servers")),
     )
-    note = msg("Each node keeps a persistent session to every portal, from its own adapter on that network.")
+    note = msg("Each server keeps a persistent session to every portal, from its own adapter on that network.")
     return Table(msg("{value} (proposed)", value=msg("iSCSI portals")), columns, rows, note, name="portals")
 
 
@@ -79,7 +79,7 @@ def _initiators(design: Design) -> Table:
         (Cell(name_ranges(design, nodes), strong=True), f"{_IQN_PREFIX}{host}.{domain}", arrays)
         for (host, arrays), nodes in series.items()
     )
-    columns = (Column(msg("Node")), Column("IQN", share=3), Column(msg("In the host group of")))
+    columns = (Column(msg("Server")), Column("IQN", share=3), Column(msg("In the host group of")))
     note = msg(
         "These are Windows' default names. Read the actual ones with Get-InitiatorPort after joining the domain."
     )
@@ -93,7 +93,7 @@ def _zoning(design: Design, zones: tuple[Zone, ...]) -> Iterator[Block]:
     for zone in sorted(zones, key=lambda zone: zone.initiator.fabric):
         series[(zone.initiator.site, zone.initiator.name, zone.targets) if is_folded else zone].append(zone)
     columns = (Column(msg("Zone")), Column(msg("Fabric")), Column(msg("Initiator")), Column(msg("Targets"), share=3))
-    pattern = msg("A row with several nodes stands for one zone each, with the node's name in place of *.")
+    pattern = msg("A row with several servers stands for one zone each, with the server's name in place of *.")
     note = pattern if len(series) < len(zones) else ""
     yield Table(
         msg("SAN zones"), columns, tuple(_zone_row(design, alike) for alike in series.values()), note, name="zones"
@@ -107,16 +107,17 @@ def _zoning_rules(design: Design, zones: tuple[Zone, ...]) -> Iterator[Message]:
     if any(target.site != zone.initiator.site for zone in of_hosts for target in zone.targets):
         yield (
             msg(
-                "Nodes reach the other site's array over each fabric's inter-switch link. Never join different fabrics."
+                "Servers reach the other site's array over each fabric's inter-switch link. Never join different "
+                "fabrics."
             )
             if design.switches
             else msg(
-                "Nodes also reach the other site's array, so each fabric needs inter-switch links between the sites, "
-                "which the cable schedule does not list. Never join different fabrics."
+                "Servers also reach the other site's array, so each fabric needs inter-switch links between the "
+                "sites, which the cable schedule does not list. Never join different fabrics."
             )
         )
     elif of_hosts and len({part.site for part in design.nodes + design.arrays}) > 1:
-        yield msg("Nodes are zoned only to the arrays of their own site.")
+        yield msg("Servers are zoned only to the arrays of their own site.")
     if len(of_hosts) < len(zones):
         yield msg("The arrays' replication ports (R) have zones of their own.")
 
@@ -145,9 +146,9 @@ def _targets(design: Design, targets: tuple[SanPort, ...]) -> Message | str:
 
 def _multipathing(design: Design) -> Iterator[Message]:
     if local_pools(design):
-        yield msg("The nodes that use an array need multipathing; Storage Spaces Direct does not use it.")
+        yield msg("The servers that use an array need multipathing; Storage Spaces Direct does not use it.")
     else:
-        yield msg("Every node needs multipathing, or it sees each path as a disk of its own.")
+        yield msg("Every server needs multipathing, or it sees each path as a disk of its own.")
     for family, arrays in group_by(design.arrays, lambda array: array.family).items():
         names = named(design, (array.id for array in arrays))
         if family in _POLICIES:
@@ -172,11 +173,11 @@ def _paths(design: Design, zones: tuple[Zone, ...]) -> Table:
         access = msg("local") if design.array(array).site == site else msg("remote")
         rows.append((names, design.name_of(array), access, str(paths), str(zoned)))
     columns = (
-        Column(msg("Nodes")),
+        Column(msg("Servers")),
         Column(msg("Array")),
         Column(msg("Access")),
         Column(msg("Independent paths"), Align.RIGHT),
         Column(msg("Paths in MPIO"), Align.RIGHT),
     )
     note = msg("MPIO shows one path to a LUN for each pair of host adapter and array port that a zone joins.")
-    return Table(msg("Paths from each node"), columns, tuple(rows), "" if design.uses_iscsi else note, name="paths")
+    return Table(msg("Paths from each server"), columns, tuple(rows), "" if design.uses_iscsi else note, name="paths")

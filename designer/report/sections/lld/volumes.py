@@ -102,11 +102,11 @@ def _unit(design: Design, lun: LunPair) -> Message:
 def _owner(design: Design, lun: LunPair, host: str | None, *, is_long: bool) -> Text:
     """A cluster disk follows its VM; a CSV that the runbook does not place has any owner at its site."""
     if host is not None:
-        return msg("its VM's node") if is_long and not lun.csv else design.name_of(host)
+        return msg("its VM's server") if is_long and not lun.csv else design.name_of(host)
     site = kind_of(design, lun).owner_site(design, lun)
     if site is None or all(node.site == site for node in design.nodes):
-        return msg("any node")
-    return msg("any node at {site}", site=design.name_of(site))
+        return msg("any server")
+    return msg("any server at {site}", site=design.name_of(site))
 
 
 def _size_text(lun: LunPair) -> Message:

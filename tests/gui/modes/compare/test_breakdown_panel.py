@@ -45,7 +45,7 @@ def rows(panel: BreakdownPanel) -> dict[str, list[str]]:
 def test_without_prices_it_shows_the_hardware(priced):
     panel = priced()
 
-    assert [text.split(" × ")[0] for text in rows(panel)["Hardware"]] == ["2 nodes", "4 nodes", "3 nodes"]
+    assert [text.split(" × ")[0] for text in rows(panel)["Hardware"]] == ["2 servers", "4 servers", "3 servers"]
     assert all(re.fullmatch(r"≈ [\d,]+ EUR", amount) for amount in rows(panel)["Cost over 5 years"])
     assert rows(panel)["Difference"].count("the base") == 1
     assert not panel.chart.isVisible()

@@ -378,7 +378,9 @@ def test_the_ways_to_play_stay_readable_beside_a_long_title(qtbot, context):
     qtbot.addWidget(narrow)
     panel = FailurePanel(context)
     panel.setParent(narrow)
-    panel.why.set_text(msg("{event} in {label}", event="node P1 and node S1 together", label="Offer"), msg("Why"), ())
+    panel.why.set_text(
+        msg("{event} in {label}", event="server P1 and server S1 together", label="Offer"), msg("Why"), ()
+    )
     panel.setGeometry(0, 0, 370, 480)
     narrow.show()
 

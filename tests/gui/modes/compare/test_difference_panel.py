@@ -55,7 +55,7 @@ def test_the_two_can_be_swapped(qtbot, panel):
     qtbot.mouseClick(panel.swap, Qt.MouseButton.LeftButton)
 
     assert panel.first.currentData() == larger.id
-    assert shown(panel)["s2", "Nodes"] == ("present", "absent")
+    assert shown(panel)["s2", "Servers"] == ("present", "absent")
 
 
 def test_another_pair_can_be_chosen_by_the_keyboard(qtbot, panel):
@@ -75,7 +75,7 @@ def test_variants_that_are_added_later_are_compared_with_the_first(panel):
     panel.show_designs([first, larger])
 
     assert (panel.first.currentData(), panel.second.currentData()) == (first.id, larger.id)
-    assert shown(panel)["s2", "Nodes"] == ("absent", "present")
+    assert shown(panel)["s2", "Servers"] == ("absent", "present")
 
 
 def test_a_single_variant_that_no_baseline_holds_is_not_compared_with_itself(panel, controller):
@@ -106,7 +106,7 @@ def test_what_has_changed_since_a_baseline_and_what_follows_from_it(qtbot, panel
     rows = {(row.cells[0].text, row.cells[1].text): row for row in panel.table.facts.rows}
     assert shown(panel)["p2", "Votes"] == ("1", "0")
     assert ("present", "absent") in [values for (key, _), values in shown(panel).items() if key == "vm-02"]
-    assert [cell.text for cell in rows["node S1", "Outcome"].cells[2:]] == ["No impact", "Manual restart"]
+    assert [cell.text for cell in rows["server S1", "Outcome"].cells[2:]] == ["No impact", "Manual restart"]
 
 
 def test_a_variant_of_a_baseline_is_compared_with_what_it_is_today(qtbot, panel, controller):

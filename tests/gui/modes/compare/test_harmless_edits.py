@@ -97,7 +97,7 @@ def test_a_name_that_is_an_error_reaches_the_ranking(compared, spelled):
 
     results = [compared(Project(designs=(it,))).comparison.assessments[0] for it in (design, twins, design)]
 
-    assert ["Duplicate node name" in map(str, it.errors) for it in results] == [False, True, False]
+    assert ["Duplicate server name" in map(str, it.errors) for it in results] == [False, True, False]
 
 
 @pytest.mark.every_case

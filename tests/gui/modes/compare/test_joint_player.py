@@ -26,7 +26,7 @@ def test_one_click_fills_the_page_with_the_deciding_failure_until_escape(qtbot, 
 
     assert page.player.is_playing
     assert page.player.size() == page.size()
-    assert page.player.picture.accessibleDescription().startswith("A node fails (P1).")
+    assert page.player.picture.accessibleDescription().startswith("A server fails (P1).")
     qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Escape)
     assert page.overview.isVisible()
     assert not page.player.is_playing
@@ -91,7 +91,7 @@ def test_the_film_is_exported(page, tmp_path):
     page.play_deciding()
     page.player.animation.write(str(tmp_path / "film.html"))
 
-    assert "<title>A node fails" in (tmp_path / "film.html").read_text(encoding="utf-8")
+    assert "<title>A server fails" in (tmp_path / "film.html").read_text(encoding="utf-8")
 
 
 def test_the_list_plays_a_generated_scenario_in_each_variant(page):

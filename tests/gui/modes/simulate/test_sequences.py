@@ -25,7 +25,7 @@ def project() -> Project:
 
 @pytest.mark.slow
 def test_a_drained_node_is_resumed_after_the_other_has_failed(qtbot, page, controller):
-    click_row(page.column.chooser, "Drain a node")
+    click_row(page.column.chooser, "Drain a server")
     page.playback.to_end()
     page.operator.chosen.emit(Action(kind=ActionKind.FAIL, target="node:s1"))
     page.playback.to_end()
@@ -39,7 +39,7 @@ def test_a_drained_node_is_resumed_after_the_other_has_failed(qtbot, page, contr
 
     assert not page.facts.timeline.still_down
     (saved,) = controller.project.scenarios
-    assert saved.name == "Drain P1; Failure: node S1; Resume P1"
+    assert saved.name == "Drain P1; Failure: server S1; Resume P1"
     assert saved.sequence == page.request.scenario.sequence
 
 

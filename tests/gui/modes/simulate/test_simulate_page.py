@@ -225,7 +225,7 @@ def test_every_row_of_the_list_can_be_simulated(page):
 def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
     page.play_event("node:p2")
     assert page.playback.is_playing
-    assert page.column.chooser.title == "Failure: A node"
+    assert page.column.chooser.title == "Failure: A server"
     assert page.column.chooser.boxes[ScenarioParameter.NODE].currentData() == "p2"
 
     set_parameter(page.column.chooser, ScenarioParameter.NODE, "s1")
@@ -256,7 +256,7 @@ def test_the_timeline_of_a_migration_has_a_band_for_each_step_of_the_list(page):
 
 
 def test_every_phase_on_the_timeline_has_room_for_its_name(page):
-    click_row(page.column.chooser, "A node")
+    click_row(page.column.chooser, "A server")
     ruler = page.view.ruler
 
     assert len(ruler.bands) > 2
@@ -265,7 +265,7 @@ def test_every_phase_on_the_timeline_has_room_for_its_name(page):
 
 
 def test_the_moves_of_a_drain_are_one_band(page):
-    click_row(page.column.chooser, "Drain a node")
+    click_row(page.column.chooser, "Drain a server")
 
     assert [str(band.name) for band in page.view.ruler.bands] == ["Migrations"]
 

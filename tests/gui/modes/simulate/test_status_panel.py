@@ -43,7 +43,7 @@ def test_status_follows_the_playhead_and_a_card_adds_its_failure_after_the_line(
     status = page.view.status
 
     page.column.go_to_line(1)
-    drained, off = "reduced: node, site, link, storage", "reduced: node, site, link, storage, witness"
+    drained, off = "reduced: server, site, link, storage", "reduced: server, site, link, storage, witness"
     qtbot.waitUntil(lambda: protection(page) == [drained, off, drained, "full"])
 
     values = ["10 of 10 running", "2 of 3 votes", "0 of 4 volumes", "none"]
@@ -51,7 +51,7 @@ def test_status_follows_the_playhead_and_a_card_adds_its_failure_after_the_line(
     assert "S1 is switched off." in status.faults.text()
     assert (status.cards[0].outcome.text(), status.cards[0].note.text()) == ("Outage", "P1: 10 VMs stay off")
     QTest.mouseClick(status.cards[0], LEFT)
-    assert line_titles(page) == ["Drain S1", "Shut down S1", "Failure: node P1"]
+    assert line_titles(page) == ["Drain S1", "Shut down S1", "Failure: server P1"]
     assert len(page.facts.timeline.left_down) == 10
 
 

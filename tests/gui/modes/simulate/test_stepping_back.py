@@ -102,10 +102,10 @@ def test_a_click_on_a_wait_goes_to_its_end(page):
 def test_insert_before_keeps_the_later_lines(page, place):
     page.run_scenario(sequence("drain p1", "resume p1"))
     expected = ["Drain P1", "Resume P1"]
-    expected.insert(place, "Failure: node S1")
+    expected.insert(place, "Failure: server S1")
 
     page.column.line_menu.insertion_asked.emit(page.column.lines.rows[place])
-    page.operator.dialog.search.setText("failure node s1")
+    page.operator.dialog.search.setText("failure server s1")
     page.operator.dialog.accept()
 
     assert line_titles(page) == expected

@@ -14,18 +14,18 @@ from tests.support.ledger.phrases import expect, items_of, reads_as
 _IN_ENDING = (Place.ENDING,)
 _ALSO_IN_CAPTIONS = (Place.ENDING, Place.CAPTION)
 _WAITS_FOR = {
-    "The remaining nodes do not have enough free memory.": "memory",
-    "The remaining nodes have too few logical processors.": "processors",
-    "The remaining nodes do not accept the VM configuration version.": "version",
-    "No node that could take over reaches a usable copy of the disks.": "storage",
+    "The remaining servers do not have enough free memory.": "memory",
+    "The remaining servers have too few logical processors.": "processors",
+    "The remaining servers do not accept the VM configuration version.": "version",
+    "No server that could take over reaches a usable copy of the disks.": "storage",
     "No possible owner is a cluster member.": "owners",
     "An administrator must decide whether to use the other copy of the disks.": "person",
     "The newest changes must first be copied to the disks at their site.": "copy",
     "The failover threshold has been reached, so a manual start is needed.": "threshold",
-    "No node that could take over runs the Cluster Enabler service.": "enabler",
+    "No server that could take over runs the Cluster Enabler service.": "enabler",
     "A failed resource has used up its restarts.": "restarts",
     "The settings require a manual start.": "start",
-    "The nodes that could take over are paused or shutting down.": "paused",
+    "The servers that could take over are paused or shutting down.": "paused",
 }
 
 
@@ -170,7 +170,7 @@ def waits_for(claim: Claim) -> None:
     reasons = readings.waiting(claim.state)
     expect(_WAITS_FOR[claim.message.text] in reasons.values(), f"the VMs wait for {reasons}")
     if _WAITS_FOR[claim.message.text] == "paused":
-        expect(any(node.paused or node.is_stopping for node in claim.state.nodes), "no node is")
+        expect(any(node.paused or node.is_stopping for node in claim.state.nodes), "no server is")
 
 
 @checks(_IN_ENDING, "Only an administrator can start the replicas.")
@@ -272,20 +272,20 @@ def would_follow_csv(claim: Claim) -> None:
 
 @checks(
     _IN_ENDING,
-    "The VMs of a quarantined node are assumed to restart. If the node returns within the resiliency period, Windows "
-    "may drain it instead.",
+    "The VMs of a quarantined server are assumed to restart. If the server returns within the resiliency period, "
+    "Windows may drain it instead.",
 )
 def quarantine_is_simplified(claim: Claim) -> None:
-    expect(claim.ledger.spans(readings.quarantined_nodes), "no node was quarantined")
+    expect(claim.ledger.spans(readings.quarantined_nodes), "no server was quarantined")
 
 
 @checks(
     _IN_ENDING,
-    "VMs that cannot leave a node are assumed to shut down with it, and to boot later. By default, Windows saves and "
+    "VMs that cannot leave a server are assumed to shut down with it, and to boot later. By default, Windows saves and "
     "restores them.",
 )
 def shutdown_is_simplified(claim: Claim) -> None:
     ledger = claim.ledger
     stops = (span for span in ledger.spans(readings.conditions) if span.value == "stopping")
     hosts = (ledger.states[stop.first].node(ledger.host(stop.subject, stop.first)) for stop in stops)
-    expect(any(host.is_stopping for host in hosts), "no VM shut down with its node")
+    expect(any(host.is_stopping for host in hosts), "no VM shut down with its server")

@@ -112,7 +112,7 @@ def is_stopped(claim: Claim) -> None:
 @checks(
     IN_CAPTIONS,
     "There is no quorum: no side has more than {held} of {total} votes.",
-    "There is no quorum: no running node has a vote.",
+    "There is no quorum: no running server has a vote.",
 )
 def no_majority(claim: Claim) -> None:
     old, new, _, has_witness = _regroup(claim)
@@ -126,7 +126,7 @@ def no_majority(claim: Claim) -> None:
     expect(2 * claim["held"] <= claim["total"], "that is a majority")
 
 
-@checks(IN_CAPTIONS, "The cluster stops: every node that still runs is quarantined")
+@checks(IN_CAPTIONS, "The cluster stops: every server that still runs is quarantined")
 def only_quarantined_nodes_run(claim: Claim) -> None:
     old, _, _, _ = _regroup(claim)
     running = {node_id for node_id, _ in old.votes} - readings.nodes_that_are("down", claim.state)
@@ -193,7 +193,7 @@ def is_race(claim: Claim) -> None:
     expect(has_witness and could_win, "it would have had no majority")
 
 
-@checks(IN_CAPTIONS, "Nodes that have missed changes of the cluster cannot use the witness.")
+@checks(IN_CAPTIONS, "Servers that have missed changes of the cluster cannot use the witness.")
 def are_outdated(claim: Claim) -> None:
     old, new, _, _ = _regroup(claim)
     expect(any(set(nodes).isdisjoint(old.members) for nodes in new.partitions), "each group has a former member")
@@ -201,7 +201,7 @@ def are_outdated(claim: Claim) -> None:
 
 @checks(
     IN_CAPTIONS,
-    "This is not certain: the cluster picks the node that loses its vote in a tie-break, and {node} is assumed.",
+    "This is not certain: the cluster picks the server that loses its vote in a tie-break, and {node} is assumed.",
 )
 def tie_break(claim: Claim) -> None:
     node_id = claim.id_of("node", "nodes")
@@ -210,7 +210,7 @@ def tie_break(claim: Claim) -> None:
 
 @checks(
     (*IN_CAPTIONS, *AT_THE_END),
-    "The last voting node needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
+    "The last voting server needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
     "Windows Server 2012 R2; later versions are assumed to do the same.",
 )
 def last_node_needs_witness(claim: Claim) -> None:

@@ -17,13 +17,13 @@ QUOTED = {
     "They follow from paths and reserved memory, which the ledger does not work out. The engine's tests check them.": (
         "{node} has no path to any copy of {lun}",
         "{node} cannot reach its disks",
-        "no node can use its disks",
+        "no server can use its disks",
         "the disk cannot come online on {node}",
         "the group lost its disk",
         "{vm} could not reach its disk through {node}",
         "{node} does not have {memory} available for it",
         "{node} has no room for it",
-        "no node has room for it",
+        "no server has room for it",
         "{node} cannot run it",
         "no live migration network connects {source} and {target}",
         "its connection over {network} between {source} and {target} has failed",
@@ -37,7 +37,7 @@ QUOTED = {
         "the primary site has no memory for them",
         "a VM that is off needs its host and its disks to send its last changes",
         "the cluster would lose quorum",
-        "no node reaches that witness",
+        "no server reaches that witness",
     ),
     "They give a rule of the product, and say nothing about the run.": (
         "its group has no Cluster Enabler resource to reverse replication",
@@ -271,13 +271,13 @@ _OF_NODES: dict[str, _Holds] = {
     "{node} is not among its possible owners": lambda claim, state: (
         _node(claim, state).id not in claim.ledger.design.group_of(claim.subject).possible_owners
     ),
-    "its node has been resumed": lambda claim, state: not state.node(state.vm(claim.subject).node).paused,
+    "its server has been resumed": lambda claim, state: not state.node(state.vm(claim.subject).node).paused,
     "it is not paused": lambda claim, state: not state.node(claim.subject).paused,
-    "none of its nodes is paused": lambda claim, state: not any(node.paused for node in _own_nodes(claim, state)),
-    "none of its nodes is a cluster member": lambda claim, state: claim.ledger.nodes_of(claim.subject).isdisjoint(
+    "none of its servers is paused": lambda claim, state: not any(node.paused for node in _own_nodes(claim, state)),
+    "none of its servers is a cluster member": lambda claim, state: claim.ledger.nodes_of(claim.subject).isdisjoint(
         _known_members(state)
     ),
-    "no node at another site accepts groups": _no_other_site_accepts,
+    "no server at another site accepts groups": _no_other_site_accepts,
     "it has failed": _has_failed,
     "it has failed, and needs a repair": _has_failed,
     "it is switched off already": lambda claim, state: _own_part(claim, state) == "off",
@@ -286,7 +286,7 @@ _OF_NODES: dict[str, _Holds] = {
         readings.broken_parts(state).get(f"site:{_site_of(claim, claim.subject)}") == "off"
     ),
     "the cluster has no quorum": _has_stopped_cluster,
-    "the nodes are regrouping": _is_regrouping,
+    "the servers are regrouping": _is_regrouping,
     "the cluster is still detecting the failure": lambda _, state: any(map(_is_missing_heartbeats, _clusters(state))),
     "{node} is already in a running cluster": _is_in_running_cluster,
     "{nodes} has quorum; both sides would run the same VMs": _is_other_side,
@@ -342,9 +342,9 @@ _OF_STORAGE: dict[str, _Holds] = {
     "Replication is being reversed.": lambda _, state: any(task.phase == "role-change" for task in state.procedures),
     "The array is down.": lambda claim, state: state.array(claim.subject.rpartition("/")[2]).health == "down",
     "The arrays have no connectivity to each other.": _has_fault,
-    "The nodes cannot replicate between the sites.": _has_fault,
+    "The servers cannot replicate between the sites.": _has_fault,
     "The pool is offline.": lambda _, state: state.pools_offline,
-    "Storage Replica requires Windows Server 2016 or newer on every node": lambda claim, _: any(
+    "Storage Replica requires Windows Server 2016 or newer on every server": lambda claim, _: any(
         node.os < "2016" for node in claim.ledger.design.nodes
     ),
     "replication cannot be reversed": lambda claim, state: state.no_swap or _has_fault(claim, state),
@@ -352,7 +352,7 @@ _OF_STORAGE: dict[str, _Holds] = {
     "reversing the replication of {lun} fails": lambda claim, state: _pairs(claim, state)[0].id in state.no_swap,
     "the volumes of {pool} are {health}, and must first be Healthy": _is_pool_unhealthy,
     "reversing replication would also affect {lun}, which {other} is running on": _shares_volume,
-    "{other} also runs on {lun}, and a disk can be online on only one node": _shares_volume,
+    "{other} also runs on {lun}, and a disk can be online on only one server": _shares_volume,
     "{other} also runs on {lun}: move that volume to the other site first, and its VMs will follow": _shares_volume,
 }
 _OF_REPLICAS: dict[str, _Holds] = {

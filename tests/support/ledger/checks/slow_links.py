@@ -127,7 +127,7 @@ _HOLDS: dict[str, Callable[[Design, ClusterState], object]] = {
     "The replicas fall behind": lambda _, state: state.replica.behind,
     "The link is slower, but no replica falls behind": lambda _, state: not state.replica.behind,
     "The link is too poor for replication": lambda design, state: _ids(design.replication_links) & set(state.silent),
-    "The link is too poor for the nodes to stay in contact": lambda design, state: (
+    "The link is too poor for the servers to stay in contact": lambda design, state: (
         _ids(design.network_links) & set(state.silent)
         or any(task.kind == "heartbeat-loss" for task in state.procedures)
     ),

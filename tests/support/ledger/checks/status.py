@@ -44,7 +44,7 @@ def no_vms(claim: Claim) -> None:
     expect(not claim.ledger.homes, "it has some")
 
 
-@checks(AT_THE_END, "{running} on their original nodes", "{running}, {n} on another node")
+@checks(AT_THE_END, "{running} on their original servers", "{running}, {n} on another server")
 def count_away(claim: Claim) -> None:
     claim.check_part("running")
     away = claim.ledger.away(claim.last)
@@ -91,7 +91,7 @@ def paused_for_migration(claim: Claim) -> None:
     claim.expect_names("who", "vms", {vm_id for vm_id in migrating if conditions[vm_id] == "paused"})
 
 
-@checks(AT_THE_END, "{who} runs on another node.")
+@checks(AT_THE_END, "{who} runs on another server.")
 def runs_elsewhere(claim: Claim) -> None:
     claim.expect_names("who", "vms", claim.ledger.away(claim.last))
 
@@ -251,7 +251,7 @@ def pool_offline(claim: Claim) -> None:
 
 @checks(AT_THE_END, "A storage pool is degraded.")
 def pool_degraded(claim: Claim) -> None:
-    expect(readings.nodes_without_pool_copies(claim.state), "every node has its copies")
+    expect(readings.nodes_without_pool_copies(claim.state), "every server has its copies")
 
 
 @checks(AT_THE_END, "{n} volume is unprotected.")

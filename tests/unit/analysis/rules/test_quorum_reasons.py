@@ -65,7 +65,7 @@ def test_a_witness_at_the_third_site_is_not_sent_to_a_third_site():
     design = changed(changed(cluster(), "nodes", "p2", site="site-w"), "nodes", "s2", site="site-w")
 
     assert said(design, "QU02").endswith(
-        "2 of 5 votes remain and 3 are needed. Move the witness to a site without cluster nodes."
+        "2 of 5 votes remain and 3 are needed. Move the witness to a site without cluster servers."
     )
 
 

@@ -65,7 +65,7 @@ def test_other_era_is_described_as_what_appears_and_disappears(check):
     assert flips["era"] == "2016"
     assert flips["pack"]["id"] == "2016"
     assert "NE02" not in {one["rule"] for one in flips["disappear"]}
-    assert "Windows Server 2016 on all nodes" in flips["taken_along"]
+    assert "Windows Server 2016 on all servers" in flips["taken_along"]
 
 
 def test_without_the_question_nothing_is_said_of_other_eras(check):
@@ -141,7 +141,7 @@ def test_figures_of_hyper_v_replica(tmp_path, capsys):
 def test_figures_in_words(check):
     _, out = check("--figures")
 
-    assert "Node memory:" in out
+    assert "Server memory:" in out
     assert "MirrorView/CE" in out
     assert "The design is not priced." in out
     assert "figures" not in json.loads(check("--json")[1])

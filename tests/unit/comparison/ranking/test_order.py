@@ -233,7 +233,7 @@ def test_the_step_up_names_the_vms_that_no_longer_stay_off():
         designs = [changed(design, "nodes", node_id, memory_mib=128 * GIB) for design in designs]
     found = recommended(*designs)
 
-    assert "In return, it leaves fewer VMs off when a site and then a node fail (0 against 3)." in plain(
+    assert "In return, it leaves fewer VMs off when a site and then a server fail (0 against 3)." in plain(
         found.step_up.text
     )
 
@@ -381,7 +381,7 @@ def test_too_little_memory_to_restart_on_site_is_better_than_no_second_node():
         for nodes, gib in ((1, 128), (2, 80))
     )
 
-    assert "but 2+2 has a second local node" in plain(recommended(single, tight).deciding)
+    assert "but 2+2 has a second local server" in plain(recommended(single, tight).deciding)
 
 
 @pytest.mark.every_case

@@ -131,7 +131,7 @@ def test_node_counts_that_the_storage_does_not_support_rank_behind_a_missed_targ
     advice = recommendation_of([Assessment(RESTART_ON_SITE.write(unequal, {"": True})), Assessment(small)])
 
     assert advice.design == "arrays"
-    assert str(advice.deciding).startswith("The storage product does not support the nodes of ")
+    assert str(advice.deciding).startswith("The storage product does not support the servers of ")
 
 
 @pytest.mark.slow

@@ -61,8 +61,8 @@ def test_equal_failures_are_one_row_and_the_likely_ones_come_first():
     groups = failure_groups(columns)
     titles = [str(group.title) for group in groups]
 
-    assert titles[:4] == ["any primary node", "any secondary node", "Primary site", "Secondary site"]
-    assert len(groups[titles.index("one node at each site")].events) == 2 * 2
+    assert titles[:4] == ["any primary server", "any secondary server", "Primary site", "Secondary site"]
+    assert len(groups[titles.index("one server at each site")].events) == 2 * 2
     assert sorted(event for group in groups for event in group.events) == sorted(
         {found.event for _, rows in columns for found in rows}
     )
@@ -72,7 +72,7 @@ def test_failures_with_different_effects_stay_apart():
     """Without the vote of P2, losing P1 leaves one vote of two; losing P2 leaves both."""
     design = changed(build(Blueprint(2, 1)), "nodes", "p2", votes=0)
 
-    assert [str(group.title) for group in failure_groups([(design, matrix(design))])][:2] == ["node P1", "node P2"]
+    assert [str(group.title) for group in failure_groups([(design, matrix(design))])][:2] == ["server P1", "server P2"]
 
 
 @pytest.mark.slow

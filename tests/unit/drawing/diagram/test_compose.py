@@ -195,8 +195,8 @@ def test_the_hint_of_a_card_says_its_place_and_sockets():
 def test_a_site_counts_its_nodes_and_votes():
     words = words_of(drawn(build(Blueprint(2, 1, no_votes=("p2",), witness=WitnessPlace.THIRD))))
 
-    assert "2 nodes · 1 vote" in words
-    assert "1 node · 1 vote" in words
+    assert "2 servers · 1 vote" in words
+    assert "1 server · 1 vote" in words
     assert "Third site · 1 vote" in words
 
 
@@ -219,7 +219,7 @@ def test_a_vm_that_does_something_is_shown_before_those_that_only_run():
 
 def test_a_very_long_name_wraps_on_its_card_and_is_in_the_hint():
     design = build(Blueprint(1, 1))
-    name = "A node with a name that no card is wide enough for, whatever happens"
+    name = "A server with a name that no card is wide enough for, whatever happens"
     node = design.nodes[0].evolve(name=name)
 
     item = drawn(design.evolve(nodes=(node, design.nodes[1]))).by_key["p1"]
@@ -411,8 +411,8 @@ def test_a_vote_that_dynamic_quorum_leaves_out_is_shown():
     static, dynamic = (words_of(drawn(build(Blueprint(2, 2, era=era)))) for era in (Era.W2008R2SP1, Era.W2012R2))
 
     assert (static.count("no vote now"), dynamic.count("no vote now")) == (0, 1)
-    assert static.count("2 nodes · 2 votes") == 2
-    assert {"2 nodes · 2 votes", "2 nodes · 1 vote"} <= set(dynamic)
+    assert static.count("2 servers · 2 votes") == 2
+    assert {"2 servers · 2 votes", "2 servers · 1 vote"} <= set(dynamic)
 
 
 @pytest.mark.parametrize("least_text", [0.0, *range(12, 25)])

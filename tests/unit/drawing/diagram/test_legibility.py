@@ -68,7 +68,7 @@ def test_a_large_site_does_not_call_unequal_nodes_equal():
     design = _design("activecluster", 16, 16)
     odd = design.nodes[5]
     scene = _scene(changed(design, "nodes", odd.id, memory_mib=2 * odd.memory_mib), 26)
-    assert words(scene.by_key[odd.site]) == ["Primary site", "16 nodes · 16 votes"]
+    assert words(scene.by_key[odd.site]) == ["Primary site", "16 servers · 16 votes"]
 
 
 def test_storage_replica_joins_the_arrays_and_is_named():

@@ -43,8 +43,8 @@ def test_each_site_has_its_caption_and_its_cluster():
 
     assert words(scene, "site-p")[1:] == ["production"]
     assert words(scene, "site-s")[1:] == ["standby"]
-    assert words(scene, "cluster-outline:p1:name") == ["Cluster HVCLUSTER · 3 nodes and a witness"]
-    assert words(scene, "cluster-outline:s1:name") == ["Cluster HVSTANDBY · 2 nodes and a witness"]
+    assert words(scene, "cluster-outline:p1:name") == ["Cluster HVCLUSTER · 3 servers and a witness"]
+    assert words(scene, "cluster-outline:s1:name") == ["Cluster HVSTANDBY · 2 servers and a witness"]
     assert words(scene, "s1:replicas", "s2:replicas") == ["60 replicas, off"] * 2
     assert words(scene).count("SAN · 4 CSVs") == 2
 

@@ -89,8 +89,8 @@ def test_ports_outside_the_team_are_listed_with_their_networks():
 @pytest.mark.every_case
 def test_equal_nodes_are_drawn_once_and_an_oddly_cabled_one_on_its_own():
     scene = network_view(on_one_switch(cabled(16, ACTIVECLUSTER), "p3"), least=COMPACT)
-    assert words(scene, "s1")[-2:] == ["S1–S16", "16 nodes · 2 × 25 Gbit/s"]
-    assert words(scene, "p1")[-2:] == ["P1, P2, P4–P16", "15 nodes · 2 × 25 Gbit/s"]
+    assert words(scene, "s1")[-2:] == ["S1–S16", "16 servers · 2 × 25 Gbit/s"]
+    assert words(scene, "p1")[-2:] == ["P1, P2, P4–P16", "15 servers · 2 × 25 Gbit/s"]
     assert words(scene, "p3")[-2] == "P3"
     assert scene.symbol_of("s9") is scene.by_key["s1"]
     assert scene.bounds.width <= 700

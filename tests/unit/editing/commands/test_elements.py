@@ -285,7 +285,7 @@ def test_the_step_that_adds_an_element_says_its_name() -> None:
     ]
 
     after = AddElement(project.designs[0].id, ElementKind.NODE).apply(project).designs[0]
-    assert labels[0] == f"Add a node {after.nodes[-1].name}"
+    assert labels[0] == f"Add a server {after.nodes[-1].name}"
     assert labels[1].startswith("Add a VM ")
 
 

@@ -17,7 +17,7 @@ def test_a_design_joins_the_others_with_an_id_and_a_label_of_its_own():
 
 def test_what_was_assumed_stands_once_in_the_register_with_its_source():
     command = ImportDesign(
-        build(Blueprint(1, 1)), "RVTools", ("Hosts are assigned to sites by cluster.", "Nodes run Linux.")
+        build(Blueprint(1, 1)), "RVTools", ("Hosts are assigned to sites by cluster.", "Servers run Linux.")
     )
     entries = command.apply(command.apply(Project())).registers
 

@@ -53,7 +53,7 @@ def test_neighbours_at_the_new_site_are_preferred_before_those_at_the_old_one():
 @pytest.mark.parametrize(
     "command",
     [MoveIntoSite(D, ("p2",), "site-s"), RemoveElements(D, ("p1", "p2")), RemoveElements(D, ("site-p",))],
-    ids=["node moved", "nodes removed", "site removed"],
+    ids=["server moved", "servers removed", "site removed"],
 )
 def test_vms_run_on_whatever_becomes_of_their_node(command):
     assert not at_start(after(command)).idle

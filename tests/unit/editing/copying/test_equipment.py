@@ -99,7 +99,7 @@ def test_a_node_that_is_copied_onto_the_outline_of_the_second_site_creates_it(on
 
 
 def test_a_third_site_with_nodes_is_refused(one_site):
-    with pytest.raises(EditRefused, match="at most two sites with nodes"):
+    with pytest.raises(EditRefused, match="at most two sites with servers"):
         duplicated(duplicated(one_site, "site-p"), "site-p")
 
 

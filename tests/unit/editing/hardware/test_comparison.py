@@ -26,8 +26,8 @@ def test_only_the_chosen_measures_are_compared_and_in_their_order():
     larger = changed_all(cluster(), "nodes", memory_mib=768 * GIB, cores_per_socket=24, votes=0)
 
     assert rows(cluster(), larger, CORES, NODES, MEMORY) == [
-        ("Cores per node", "2 × 8", "2 × 24"),
-        ("Memory per node", "512 GiB", "768 GiB"),
+        ("Cores per server", "2 × 8", "2 × 24"),
+        ("Memory per server", "512 GiB", "768 GiB"),
     ]
 
 
@@ -35,21 +35,21 @@ def test_some_nodes_are_named_and_all_of_a_site_by_the_site():
     one = changed(cluster(), "nodes", "p1", memory_mib=768 * GIB)
     both = changed(one, "nodes", "p2", memory_mib=768 * GIB)
 
-    assert rows(cluster(), one, MEMORY) == [("Memory per node (P1)", "512 GiB", "768 GiB")]
-    assert rows(cluster(), both, MEMORY) == [("Memory per node (Primary site)", "512 GiB", "768 GiB")]
+    assert rows(cluster(), one, MEMORY) == [("Memory per server (P1)", "512 GiB", "768 GiB")]
+    assert rows(cluster(), both, MEMORY) == [("Memory per server (Primary site)", "512 GiB", "768 GiB")]
     assert [change.subjects for change in compare_hardware(cluster(), both, [MEMORY])] == [("p1", "p2")]
 
 
 def test_one_more_or_less_of_the_same_server_changes_only_the_count():
-    assert rows(cluster(2, 1), cluster(2, 2), NODES, MEMORY, CORES, VOTES) == [("Nodes", "2+1", "2+2")]
-    assert rows(cluster(2, 2), cluster(2, 1), NODES, MEMORY, CORES, VOTES) == [("Nodes", "2+2", "2+1")]
+    assert rows(cluster(2, 1), cluster(2, 2), NODES, MEMORY, CORES, VOTES) == [("Servers", "2+1", "2+2")]
+    assert rows(cluster(2, 2), cluster(2, 1), NODES, MEMORY, CORES, VOTES) == [("Servers", "2+2", "2+1")]
 
 
 def test_an_added_or_removed_server_of_another_size_is_named():
     mixed = changed(cluster(), "nodes", "s2", memory_mib=768 * GIB)
 
-    assert rows(cluster(2, 1), mixed, MEMORY) == [("Memory per node (S2)", "512 GiB", "768 GiB")]
-    assert rows(mixed, cluster(2, 1), MEMORY) == [("Memory per node (S2)", "768 GiB", "")]
+    assert rows(cluster(2, 1), mixed, MEMORY) == [("Memory per server (S2)", "512 GiB", "768 GiB")]
+    assert rows(mixed, cluster(2, 1), MEMORY) == [("Memory per server (S2)", "768 GiB", "")]
 
 
 def test_capacities_are_in_tib_unless_rounding_would_hide_the_change():

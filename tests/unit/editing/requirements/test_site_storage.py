@@ -35,7 +35,7 @@ def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_scales_the_es
 
     assert fit.state is FitState.TOO_SMALL
     changes = size_changes(grown.designs[0], resized.designs[0])
-    assert sum(str(line).startswith("Drives per node") for line in changes) == len(design.sites)
+    assert sum(str(line).startswith("Drives per server") for line in changes) == len(design.sites)
     assert all(node.drives * node.drive_gib > 9000 for node in resized.designs[0].nodes)
     assert [unused.price.once for unused in unused_price_rows(resized)] == [100]
 

@@ -19,7 +19,7 @@ from designer.planning.blueprint import Blueprint, build
 
 DESIGN = "two-plus-one"
 ADD = AddElement(DESIGN, ElementKind.NODE, inside="site-s")
-NAME = msg("Add {what}", what="a big node")
+NAME = msg("Add {what}", what="a big server")
 
 
 def opened() -> Session:

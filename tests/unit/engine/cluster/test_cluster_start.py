@@ -27,7 +27,7 @@ def test_a_group_whose_state_was_offline_stays_off_until_a_person_starts_it():
 def test_only_a_cluster_that_was_not_shut_down_cleanly_calls_for_an_administrator():
     def calls_for_one(*lines):
         steps = played(design(1, 1, vms=1), *lines).steps
-        return any(str(step.text) == "No node of the cluster is running" for step in steps)
+        return any(str(step.text) == "No server of the cluster is running" for step in steps)
 
     assert not calls_for_one("shutdown site-s", "shutdown site-p")
     assert calls_for_one("fail node:p1+node:s1")

@@ -109,5 +109,5 @@ def test_the_witness_cannot_return_to_a_site_that_is_off():
         cluster(witness=WitnessPlace.PRIMARY), "move-witness site-s", "shutdown site-p", "move-witness witness"
     )
 
-    assert str(timeline.actions[-1].refusal) == "no node reaches that witness"
+    assert str(timeline.actions[-1].refusal) == "no server reaches that witness"
     assert timeline.end.quorum.active_members == ("s1",)

@@ -137,7 +137,7 @@ def test_a_run_that_ends_with_the_pool_offline_says_so():
 
     assert {(pair["state"], pair["writable"]) for pair in record["pairs"].values()} == {("Offline", None)}
     assert [vm["outage_s"] for vm in record["vms"].values()] == [None, None]
-    assert "VM-01 stays off: no surviving node can access a usable copy of its disk" in [
+    assert "VM-01 stays off: no surviving server can access a usable copy of its disk" in [
         step["text"] for step in record["steps"]
     ]
 

@@ -46,7 +46,7 @@ def test_a_failure_that_leaves_vms_down_also_counts_those_that_restarted():
         ("fail link:link-lan+race:site-s", "Failure: LAN A link, and Kolín wins the race for the witness"),
         (
             "fail race:site-s+node:p1+node:p2",
-            "Failure: node P1 and node P2 together, and Kolín wins the race for the witness",
+            "Failure: server P1 and server P2 together, and Kolín wins the race for the witness",
         ),
         ("fail race:site-s", "Kolín wins the race for the witness"),
         ("repair link:link-lan+race:site-s", "Repair: LAN A link"),
@@ -73,7 +73,7 @@ def test_a_shortage_of_memory_names_the_nodes_that_cannot_run_the_vm_at_all():
 
     step = next(step for step in timeline.steps if "stays off" in str(step.text))
 
-    assert "no node that can run it" in str(step.text)
+    assert "no server that can run it" in str(step.text)
     assert "S1, S2, and S3" in str(step.why)
 
 

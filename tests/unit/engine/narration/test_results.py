@@ -26,7 +26,7 @@ def narrated(design, *commands):
 def test_a_wait_does_not_repeat_its_time():
     assert narrated(DESIGN, "wait 20min") == [
         "No outage.",
-        "All VMs are running on their original nodes",
+        "All VMs are running on their original servers",
         "No VM was interrupted.",
     ]
 
@@ -34,7 +34,7 @@ def test_a_wait_does_not_repeat_its_time():
 def test_the_longest_outage_belongs_to_the_action_during_which_it_began():
     *_, title, detail = narrated(DESIGN, "migrate vm-01 s1", "shutdown vm-02", "wait 8h", "start vm-02")
 
-    assert title == "All VMs are running, 1 on another node"
+    assert title == "All VMs are running, 1 on another server"
     assert detail == "The longest downtime was 8 h. It began with “Shut down VM-02”."
 
 

@@ -16,7 +16,7 @@ def test_a_failover_is_not_promised_when_both_active_arrays_have_stopped():
     last = steps(on("activecluster"), fails("link:link-replication+mediator"))[-1]
 
     assert last["text"] == "VM-02: restart attempts on P2 are exhausted"
-    assert last["why"].endswith("if another node can bring it online.")
+    assert last["why"].endswith("if another server can bring it online.")
 
 
 def test_a_volume_step_has_the_products_state_names_and_source():

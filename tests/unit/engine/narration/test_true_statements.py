@@ -71,10 +71,10 @@ def test_without_a_running_node_nobody_misses_heartbeats_regroups_or_forces_quor
 
     assert not any(map(runs_a_node, steps))
     assert [str(step.text) for step in steps] == [
-        "The heartbeats of all nodes have stopped",
-        "No node is left to regroup",
+        "The heartbeats of all servers have stopped",
+        "No server is left to regroup",
         "No partition has quorum",
-        "No node of the cluster is running",
+        "No server of the cluster is running",
     ]
 
 

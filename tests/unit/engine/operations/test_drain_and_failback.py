@@ -45,7 +45,7 @@ def test_with_nothing_to_move_everything_asked_for_is_done(movement):
     timeline = ran(design(), movement)
 
     assert (timeline.outcome, timeline.is_idle) == (RunOutcome.COMPLETED, True)
-    assert str(timeline.steps[-1].text).endswith(("no running VM is away from its home node", "no move is requested"))
+    assert str(timeline.steps[-1].text).endswith(("no running VM is away from its home server", "no move is requested"))
 
 
 def test_a_node_that_is_down_is_not_drained():

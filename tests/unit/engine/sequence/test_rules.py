@@ -40,7 +40,7 @@ def test_the_ending_says_how_much_is_left_of_a_quarantine():
     timeline = played(design, *_FLAPPING, "wait 1800", "fail site:site-p")
 
     assert "quarantined for another 90\N{NO-BREAK SPACE}min" in str(ending_of(design, timeline).text)
-    assert not any("No node is left" in str(step.text) for step in timeline.steps)
+    assert not any("No server is left" in str(step.text) for step in timeline.steps)
 
 
 def test_status_and_picture_say_how_much_is_left_of_a_quarantine_after_a_wait():

@@ -123,7 +123,7 @@ def test_every_entry_of_the_menu_has_a_name() -> None:
 
 def test_a_list_of_actions_becomes_a_scenario_for_the_designs_that_have_its_targets() -> None:
     actions = (Action(kind=ActionKind.FAIL, target="node:p1"), Action(kind=ActionKind.DRAIN, target="s1"))
-    make_offer = of_actions(msg("A node"), *actions)
+    make_offer = of_actions(msg("A server"), *actions)
 
     assert make_offer(built(Blueprint(1, 1, vms=1)), {}).scenario.sequence == actions
     with pytest.raises(UnknownElement, match="s1"):

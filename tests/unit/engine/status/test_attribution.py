@@ -118,7 +118,7 @@ def test_the_ending_names_no_cause_if_two_failures_began_at_once(after_s, is_nam
 def test_the_ending_says_what_the_vms_wait_for_while_one_of_two_clusters_runs():
     text = ending(BACKUP_TIER, "drain p1", "fail node:s1", "fail node:p2")
 
-    assert "The nodes that could take over are paused or shutting down." in text
+    assert "The servers that could take over are paused or shutting down." in text
 
 
 def test_the_ending_does_not_repeat_the_request_for_a_failover_that_has_followed():

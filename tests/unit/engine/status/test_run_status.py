@@ -68,7 +68,7 @@ def test_the_status_names_all_that_is_not_as_designed():
         "P1 stays paused for maintenance until an administrator resumes it.",
         "4 volumes are unprotected.",
     ]
-    assert list(map(plain, now.moves)) == ["3 VMs run on other nodes."]
+    assert list(map(plain, now.moves)) == ["3 VMs run on other servers."]
 
 
 def test_a_vm_that_its_clients_cannot_reach_does_not_run():
@@ -177,7 +177,7 @@ def test_a_drain_of_frozen_vms_does_not_say_that_there_was_nothing():
 def test_the_ending_names_what_is_still_wrong_although_all_vms_run(lines, broken):
     narrated = ending(MIRRORED, *lines)
 
-    assert narrated.startswith("All VMs are running on their original nodes.")
+    assert narrated.startswith("All VMs are running on their original servers.")
     assert broken in narrated
 
 
@@ -185,7 +185,7 @@ def test_the_ending_forgets_what_was_made_good():
     lines = ("drain p1", "fail node:p1", "resume p1", "repair node:p1", "resume p1")
 
     assert played(MIRRORED, *lines).actions[2].refusal is not None
-    assert ending(MIRRORED, *lines) == "All VMs are running on their original nodes. The longest pause was 820 ms."
+    assert ending(MIRRORED, *lines) == "All VMs are running on their original servers. The longest pause was 820 ms."
 
 
 def is_unfinished(timeline, design, line):
@@ -316,8 +316,8 @@ def test_the_ending_gives_the_reason_only_of_the_last_action():
 @pytest.mark.parametrize(
     ("lines", "cause"),
     [
-        (("fail node:s2", "fail node:p1@1"), "Failure: node P1"),
-        (("fail node:p1", "shutdown s2@0"), "Failure: node P1"),
+        (("fail node:s2", "fail node:p1@1"), "Failure: server P1"),
+        (("fail node:p1", "shutdown s2@0"), "Failure: server P1"),
         (("fail vm:vm-01", "fail node:p2@0", "wait 1"), None),
         (("quick vm-01 p2",), None),
     ],
@@ -331,7 +331,7 @@ def test_the_cause_is_named_unless_it_is_the_only_action_or_another_part_failed_
 
 def test_the_title_is_that_of_a_move_only_if_nothing_has_followed_it():
     assert ending(TWO_VMS, "fail node:s2", "migrate vm-01 p2").startswith("VM-01 is now on P2.")
-    assert ending(TWO_VMS, "migrate vm-01 p2", "fail node:s2").startswith("All VMs are running, 1 on another node.")
+    assert ending(TWO_VMS, "migrate vm-01 p2", "fail node:s2").startswith("All VMs are running, 1 on another server.")
 
 
 def test_a_single_site_that_is_lost_lacks_no_second_copy_and_no_quorum_is_spoken_of():
@@ -412,7 +412,7 @@ def test_an_outage_that_ended_with_the_run_is_no_earlier_one():
 
 
 def test_a_failure_that_was_over_at_once_does_not_share_the_blame_with_the_next():
-    assert "It began with “Failure: node P1”." in ending(MIRRORED, "fail mediator", "fail node:p1")
+    assert "It began with “Failure: server P1”." in ending(MIRRORED, "fail mediator", "fail node:p1")
 
 
 @pytest.mark.parametrize(("afterwards", "still_matters"), [("wait 1", True), ("start p1", False)])

@@ -15,7 +15,7 @@ SITE_LOSS = Scenario(id="site", name="Site", actions=(Action(kind=ActionKind.FAI
 @pytest.mark.parametrize(
     ("witness", "reason"),
     [
-        (WitnessPlace.THIRD, "The remaining nodes do not have enough free memory."),
+        (WitnessPlace.THIRD, "The remaining servers do not have enough free memory."),
         (WitnessPlace.NONE, "The primary site is down. The cluster has no quorum."),
     ],
 )

@@ -107,7 +107,7 @@ def test_a_stopped_cluster_does_not_stop_again():
     narrated = titles(built(Blueprint(2, 2)), "fail link:link-lan", "fail node:s2")
 
     assert sum(title.startswith("The cluster stops") for title in narrated) == 1
-    assert narrated[-1] == "Failure: node S2"
+    assert narrated[-1] == "Failure: server S2"
 
 
 @pytest.mark.parametrize(
@@ -130,7 +130,7 @@ def test_nodes_with_an_outdated_database_are_not_described_as_a_split():
 
     narrated = captions(sample_project("three-variants").design("two-plus-one"), *lines)
 
-    assert "Nodes that have missed changes of the cluster cannot use the witness." in narrated
+    assert "Servers that have missed changes of the cluster cannot use the witness." in narrated
     assert "preferred site" not in narrated
     assert "nothing from" not in narrated
 

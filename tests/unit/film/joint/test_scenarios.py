@@ -140,7 +140,7 @@ def test_a_level_line_is_not_labelled_with_the_final_state():
     course = played(scenario_of(do("drain", "p1"), do("resume", "p1"))).courses[1]
 
     assert (str(course.ending), str(course.label)) == (
-        "All VMs are running on their original nodes",
+        "All VMs are running on their original servers",
         "The VMs keep running",
     )
 
@@ -195,8 +195,8 @@ def test_no_texts_collide_in_a_disaster_and_return(language):
         (generated(ScenarioName.PATCH_NIGHT), ONE_SITE, None),
         (generated(ScenarioName.SITE_OUTAGE, "site-s"), ONE_ONE, None),
         (generated(ScenarioName.PATCH_NIGHT), Design(id="empty", label="Empty"), "VMs"),
-        (generated(ScenarioName.SITE_OUTAGE), ONE_SITE, "nodes and a copy of the VMs at a second site"),
-        (generated(ScenarioName.SITE_OUTAGE, "gone"), ONE_ONE, "nodes at “gone”"),
+        (generated(ScenarioName.SITE_OUTAGE), ONE_SITE, "servers and a copy of the VMs at a second site"),
+        (generated(ScenarioName.SITE_OUTAGE, "gone"), ONE_ONE, "servers at “gone”"),
     ],
 )
 def test_a_saved_generated_scenario_says_what_it_lacks(scenario, design, missing):
@@ -242,7 +242,7 @@ def test_the_protected_vms_lead_after_a_lost_site_and_a_stretched_cluster_return
         assert next(outages_of(course)).planned_off_count == 40
     stretched = courses[0]
     assert next(outages_of(stretched)).longest_us < 3 * US_PER_MIN
-    assert str(stretched.ending) == "All VMs are running on their original nodes"
+    assert str(stretched.ending) == "All VMs are running on their original servers"
     assert "Reverse" not in str(stretched.skipped)
 
 

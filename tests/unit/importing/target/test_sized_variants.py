@@ -114,9 +114,9 @@ def test_too_little_memory_is_built_and_reported():
     [
         (equal(2, vcpus=8), Target(era=Era.W2008R2SP1), "app0 is too large .* 4 vCPUs"),
         (equal(2, is_dynamic=True), Target(era=Era.W2008R2), "app0 uses Dynamic Memory"),
-        (equal(2, gib=300), Target(node_memory_mib=256 * GIB), "does not fit a node"),
+        (equal(2, gib=300), Target(node_memory_mib=256 * GIB), "does not fit a server"),
         (equal(70, gib=64), Target(((1, 1),), Era.W2012R2), r"at least 2\+2"),
-        (equal(2), Target(((33, 32),)), "at most 64 nodes"),
+        (equal(2), Target(((33, 32),)), "at most 64 servers"),
         (equal(2), Target(((2, 1),), storage=product_named("s2d-campus")), "two equal racks"),
         (equal(2), Target(era=Era.W2012R2, witness=WitnessPlace.CLOUD), "no cloud witness"),
         (equal(2, is_running=False), Target(), "no running VM"),

@@ -124,7 +124,7 @@ def test_a_pool_gets_the_least_costly_drives_of_which_24_suffice():
 
     chosen = drives(with_list(usual, drive(too_small_gib, 1), drive(20_000, 900), drive(30_000, 1000)))
 
-    assert chosen == {(4, 20_000)}, "a pool's node has at least four drives"
+    assert chosen == {(4, 20_000)}, "a pool's server has at least four drives"
     assert drives(with_list(usual, drive(too_small_gib, 1))) == drives(usual)
 
 

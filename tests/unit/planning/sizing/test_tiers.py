@@ -89,7 +89,7 @@ def test_arrays_copy_no_volume_of_a_vm_without_a_replica():
 
 
 @pytest.mark.every_case
-@pytest.mark.parametrize("shape", [(1, 1), (3, 3, None)], ids=["one node", "one route"])
+@pytest.mark.parametrize("shape", [(1, 1), (3, 3, None)], ids=["one server", "one route"])
 def test_no_vm_is_confined_to_a_site_that_one_failure_stops(shape):
     design = eased(plain(ACTIVECLUSTER, *shape))
     assert generate(design) == design

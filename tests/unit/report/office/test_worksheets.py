@@ -65,7 +65,7 @@ def test_every_profile_has_the_sheets_that_apply_and_are_not_omitted(profile):
 def test_every_vm_has_a_row(project, book):
     design = project.main_design()
 
-    assert [(row["Name"], row["Node"], row["Disk size"], row["Volumes"]) for row in records(book["VMs"])] == [
+    assert [(row["Name"], row["Server"], row["Disk size"], row["Volumes"]) for row in records(book["VMs"])] == [
         (vm.name, design.name_of(vm.node), vm.disk_gib, design.name_of(vm.luns[0])) for vm in design.vms
     ]
     assert [row["VMs"] for row in records(book["Volumes"])] == [120 // 4] * 4

@@ -43,8 +43,8 @@ def of_type(kind: type, blocks: Iterable[object]) -> list:
 @pytest.mark.parametrize(
     ("part", "changes", "title", "grade"),
     [
-        ("resiliency", {"period_s": 240}, "Wait for an unresponsive node", "V"),
-        ("resiliency", {"period_s": 10}, "Wait for an unresponsive node", "J"),
+        ("resiliency", {"period_s": 240}, "Wait for an unresponsive server", "V"),
+        ("resiliency", {"period_s": 10}, "Wait for an unresponsive server", "J"),
         ("resiliency", {"storage_timeout_s": 1800}, "Longest pause", "V"),
         ("resiliency", {"storage_timeout_s": 120}, "Longest pause", "J"),
         ("migration", {"efficiency_percent": 94}, "Usable share", "F"),
@@ -116,7 +116,7 @@ def test_a_long_quorum_table_merges_equal_rows_and_counts_every_pair_of_nodes():
 
     # The VM is on P1, so 1 × 8 pairs stop it and 7 × 8 do not.
     assert titles[3:6] == [
-        "node P1 and node S1 together (and 7 similar cases)",
-        "node P2 and node S1 together (and 55 similar cases)",
-        "all nodes of the primary site",
+        "server P1 and server S1 together (and 7 similar cases)",
+        "server P2 and server S1 together (and 55 similar cases)",
+        "all servers of the primary site",
     ]

@@ -63,7 +63,7 @@ DECISIONS = {
         SetFact(ID, "domain", "corp.example"),
         SetFact(ID, "host-name", "HV01", "p1"),
     ],
-    "Memory per node: 512 GiB → 768 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
+    "Memory per server: 512 GiB → 768 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
     "Nodes: 1+1 → 2+2.": [AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")],
     "Storage product: Pure ActiveCluster → Dell PowerStore Metro. "
     "Arrays: 2 × FlashArray → 2 × PowerStore. "
@@ -72,7 +72,7 @@ DECISIONS = {
         SetSan(ID, SanProtocol.ISCSI),
         SetReplicationCarrier(ID, "link-replication", on_routes=False),  # or the circuits would be a second decision
     ],
-    "Nodes without a vote: – → S1.": [SetVote(ID, "s1", 0)],
+    "Servers without a vote: – → S1.": [SetVote(ID, "s1", 0)],
 }
 
 
@@ -289,7 +289,7 @@ def test_the_clients_requests_stand_apart_from_what_follows_in_a_draft_and_when_
             "Growth",
             "Distance",
             "Changes to the design",
-            "Nodes without a vote",
+            "Servers without a vote",
         ]
         assert (titles[5], titles[-1]) == ("Effect on the results", "Cost")
 
@@ -298,7 +298,7 @@ def test_the_clients_requests_stand_apart_from_what_follows_in_a_draft_and_when_
 def test_the_revision_history_names_the_subjects_of_many_changes():
     revisions = control_section(evidence_of(reissued()[1]), Profile.HLD, "today").blocks[-2].rows
 
-    assert str(revisions[-1][-1]).startswith("Changed: Growth, Distance, Nodes without a vote, ")
+    assert str(revisions[-1][-1]).startswith("Changed: Growth, Distance, Servers without a vote, ")
 
 
 @pytest.mark.every_case

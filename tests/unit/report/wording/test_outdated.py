@@ -123,7 +123,7 @@ def test_every_place_in_which_the_architect_types_is_checked():
     )
     prices = project.prices.evolve(named_costs=(NamedCost(name="12 days of work"),))
     project = project.with_design(gold).evolve(
-        document=details, registers=(risk,), prices=prices, recommendation_reason="4 nodes"
+        document=details, registers=(risk,), prices=prices, recommendation_reason="4 servers"
     )
 
     found = flagged(grown(noted(project)))

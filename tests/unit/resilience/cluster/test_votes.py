@@ -161,7 +161,7 @@ def test_without_quorum_the_votes_shown_are_those_of_the_largest_partition():
         (changed(modern(2, 2), "nodes", "p1", os=Era.W2012), 4),
         (changed(modern(2, 2), "nodes", "p1", os=Era.W2008R2SP1), 5),
     ],
-    ids=["dynamic witness", "switched off", "one node of 2012", "one node of 2008 R2"],
+    ids=["dynamic witness", "switched off", "one server of 2012", "one server of 2008 R2"],
 )
 def test_votes_are_only_as_dynamic_as_the_setting_and_the_oldest_node_allow(design, total):
     """Three of four nodes are left. Dynamic quorum drops the fourth's vote, and a dynamic witness its own."""

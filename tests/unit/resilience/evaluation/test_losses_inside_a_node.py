@@ -83,8 +83,8 @@ def test_a_node_without_any_adapter_left_is_out_of_the_cluster():
 @pytest.mark.parametrize(
     ("event", "text"),
     [
-        ("node:p1", "node P1"),
-        ("nodes:site-p", "all nodes of the primary site"),
+        ("node:p1", "server P1"),
+        ("nodes:site-p", "all servers of the primary site"),
         ("array:array-p", "Array P"),
         ("path:site-p", "one host path of the primary site"),
         ("fabric:site-p", "all host fabrics of the primary site"),
@@ -95,7 +95,7 @@ def test_a_node_without_any_adapter_left_is_out_of_the_cluster():
         ("enabler:p1", "Cluster Enabler service on P1"),
         ("vm:vm-01", "guest OS of VM-01"),
         ("nic:p1/net-client", "adapter of P1 on Client"),
-        ("node:p1+node:s1>witness", "node P1 and node S1 together, then witness"),
+        ("node:p1+node:s1>witness", "server P1 and server S1 together, then witness"),
     ],
 )
 def test_an_event_in_words(event, text):

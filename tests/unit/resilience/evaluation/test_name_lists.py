@@ -22,12 +22,12 @@ def test_many_nodes_are_counted_by_site(large: Design) -> None:
     primary = tuple(node.id for node in large.nodes_in("site-p"))
     secondary = tuple(node.id for node in large.nodes_in("site-s"))
 
-    assert ENGLISH.render(nodes_text(large, primary)) == "all 6 nodes of the primary site"
+    assert ENGLISH.render(nodes_text(large, primary)) == "all 6 servers of the primary site"
     assert (
         ENGLISH.render(nodes_opening(large, primary + secondary[1:]))
-        == "All 6 nodes of the primary site and 4 of 5 nodes of the secondary site"
+        == "All 6 servers of the primary site and 4 of 5 servers of the secondary site"
     )
-    assert ENGLISH.render(hosts_text(large, secondary)) == "the 5 nodes of the secondary site"
+    assert ENGLISH.render(hosts_text(large, secondary)) == "the 5 servers of the secondary site"
 
 
 def test_of_many_vms_some_are_named(large: Design) -> None:
@@ -40,5 +40,5 @@ def test_the_reason_of_a_loss_counts_nodes_too(large: Design) -> None:
     """11 nodes and a witness; after the site, 5 nodes and the witness are left, where 12 votes take 7."""
     reason = str(row(large, "nodes:site-s").verdict.reason)
 
-    assert reason.startswith("All 6 nodes of the primary site ")
+    assert reason.startswith("All 6 servers of the primary site ")
     assert "P2" not in reason

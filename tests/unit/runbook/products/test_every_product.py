@@ -164,5 +164,5 @@ def test_checklist_and_script_show_places_and_time_limits() -> None:
     runbook = assemble(DESIGNS["2012r2"]())
 
     for text in (markdown(runbook, ENGLISH), script(runbook, ENGLISH)):
-        assert "Where: every node." in text
+        assert "Where: every server." in text
         assert "(estimate). If it is exceeded: Check the Cluster service" in text

@@ -32,7 +32,7 @@ def test_the_drives_are_in_maintenance_mode_during_the_work(era: Era, drives: st
     assert steps[2:7] == [
         "Suspend-ClusterNode -Name $NodeName -Drain -Wait",
         f"{drives} | Enable-StorageMaintenanceMode",
-        "Maintain the node",
+        "Maintain the server",
         f"{drives} | Disable-StorageMaintenanceMode",
         "Resume-ClusterNode -Name $NodeName -Failback Immediate",
     ]
@@ -69,7 +69,7 @@ def test_a_planned_move_maintains_each_old_node_in_turn(two_sites) -> None:
 def test_a_site_that_is_serviced_node_by_node_is_never_out_of_service(two_sites) -> None:
     procedures = {procedure.word: procedure for procedure in assemble(two_sites()).procedures}
 
-    assert str(procedures["MoveSecondary"].title).startswith("Maintain the nodes of")
+    assert str(procedures["MoveSecondary"].title).startswith("Maintain the servers of")
     assert "never all off" in str(procedures["Move"].about[0])
     for word in ("Return", "ReturnSecondary"):
-        assert "Resume paused nodes" not in [str(step.title) for step in procedures[word].steps]
+        assert "Resume paused servers" not in [str(step.title) for step in procedures[word].steps]

@@ -17,7 +17,7 @@ from tests.support.runbook_texts import commands
 
 def step_before_the_drain(design):
     steps = stretched_maintenance(design, Dialect.W2016).steps
-    return steps[[str(step.title) for step in steps].index("Drain the node") - 1]
+    return steps[[str(step.title) for step in steps].index("Drain the server") - 1]
 
 
 @pytest.mark.parametrize(

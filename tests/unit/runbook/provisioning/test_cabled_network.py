@@ -122,7 +122,9 @@ def test_a_forced_array_has_a_way_back_and_long_links_get_credits() -> None:
     def points(word: str) -> str:
         return " ".join(ENGLISH.render(point) for step in procedures[word].steps for point in step.points)
 
-    assert all("every node has all its paths again" in points(word) for word in ("Storage", "Return", "LossSecondary"))
+    assert all(
+        "every server has all its paths again" in points(word) for word in ("Storage", "Return", "LossSecondary")
+    )
     assert "Never force a volume on both arrays" in " ".join(map(ENGLISH.render, procedures["Storage"].about))
     assert "buffer credits" in points("Build")
 

@@ -46,10 +46,10 @@ def test_the_network_is_built_at_the_console_before_the_domain_join() -> None:
     order = [
         "Confirm the proposed addresses",
         "Configure the gateways and routes",
-        "Install Hyper-V and failover clustering on every node",
+        "Install Hyper-V and failover clustering on every server",
         TEAMING,
         "Assign the IP addresses",
-        "Join every node to the domain",
+        "Join every server to the domain",
     ]
 
     assert [title for title in steps if title in order] == order

@@ -36,7 +36,7 @@ class MemoryPanel(QScrollArea):
         label = plain_label(context, msg("Memory after"), role=Role.DIM)
         head = row(label, grows(self.loss), margins=(PADDING, 0), spacing=8)
         self.chart = ChartView(context)
-        rule = msg("Beside each bar: VM demand plus Dynamic Memory buffer, out of the node's memory for VMs.")
+        rule = msg("Beside each bar: VM demand plus Dynamic Memory buffer, out of the server's memory for VMs.")
         note = hint_label(context, rule, role=Role.FAINT)
         note.setContentsMargins(PADDING, 0, PADDING, 0)
         self._texts = column(margins=(PADDING, 6, PADDING, 0), spacing=4)
@@ -91,7 +91,7 @@ class MemoryPanel(QScrollArea):
             self._texts.addWidget(plain_label(self._context, design.label, points=9.75, face=Face.SEMIBOLD))
             if after is None:
                 self._add_text(
-                    msg("This failure does not apply: the variant lacks the component, or no node survives.")
+                    msg("This failure does not apply: the variant lacks the component, or no server survives.")
                 )
                 continue
             self._add_text(after.reason)

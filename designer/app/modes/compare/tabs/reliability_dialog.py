@@ -86,7 +86,7 @@ class ReliabilityDialog(DraftDialog):
     # Building
 
     def _build(self) -> None:
-        tip = msg("Sets different values for one node, site or link than for the others of its type")
+        tip = msg("Sets different values for one server, site or link than for the others of its type")
         self.own = secondary_button(self._context, msg("Override for an element"), tip=tip)
         self.own.setMenu(QMenu(self.own))
         tip = msg("Discards the values entered in the selected row")

@@ -48,7 +48,7 @@ class ActionMenus:
         design = self._design
         arbiters = [part for part in (design.witness, design.mediator) if part is not None]
         self._list(menu, msg("Sites"), design.sites)
-        self._list(menu, msg("Nodes"), design.nodes)
+        self._list(menu, msg("Servers"), design.nodes)
         self._list(menu, msg("Storage"), (*design.stores, *design.luns))
         self._list(menu, msg("Links"), (*design.network_links, *design.replication_links, *design.switches))
         self._list(menu, msg("Quorum and witness"), arbiters)

@@ -141,7 +141,7 @@ class ActionSearch:
             case Site() as site:
                 words = msg("Sites"), site.place, phrase_of_choice(site.role)
             case Node():
-                words = msg("Nodes"), msg_in("search words", "servers hosts")
+                words = msg("Servers"), msg_in("search words", "servers hosts")
             case Array() as array:
                 words = msg("Storage"), msg_in("search words", "arrays"), array.model
             case NetworkLink():

@@ -39,7 +39,7 @@ class ThenDialog(Dialog):
         self._context, self._choices = context, choices
         self._finder = ActionSearch(context, choices, suggested)
         self._listed: list[tuple[Choice, Message | None]] = []
-        example = msg("A VM, a node, a verb, or a time to wait such as 8 h")
+        example = msg("A VM, a server, a verb, or a time to wait such as 8 h")
         self.search = filter_field(context, msg("Find an action"), example)
         self.rows = named(QListWidget(), "actionList", context.text(msg("Actions")))
         self.rows.setWordWrap(True)

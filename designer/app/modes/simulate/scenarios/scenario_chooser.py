@@ -29,9 +29,9 @@ _HEADINGS = (
 _LABELS = {
     ScenarioParameter.VM: msg("VM"),
     ScenarioParameter.VOLUME: msg("Volume"),
-    ScenarioParameter.NODE: msg_in("movement", "Node"),
+    ScenarioParameter.NODE: msg_in("movement", "Server"),
     ScenarioParameter.ARRAY: msg("Array"),
-    ScenarioParameter.DRIVE: msg("Node"),
+    ScenarioParameter.DRIVE: msg("Server"),
     ScenarioParameter.SWITCH: msg("Switch"),
     ScenarioParameter.ROUTE: msg("Route"),
     ScenarioParameter.RACE_WINNER: msg("Race won by"),

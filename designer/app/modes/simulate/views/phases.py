@@ -21,7 +21,7 @@ PHASE_NAMES: Mapping[str, Message] = MappingProxyType(
         FilmPhase.IO_PAUSE: msg_in("phase", "I/O pause"),
         FilmPhase.DETECTION: msg_in("phase", "Detection"),
         FilmPhase.QUORUM: msg_in("phase", "Quorum"),
-        FilmPhase.WAITING: msg_in("phase", "Waiting for nodes"),
+        FilmPhase.WAITING: msg_in("phase", "Waiting for servers"),
         FilmPhase.ADMINISTRATOR: msg_in("phase", "Manual intervention"),
         FilmPhase.TEST: msg("Test failover"),
         FilmPhase.RECOVERY: msg_in("phase", "Recovery"),

@@ -66,7 +66,7 @@ DESIGNS = {
     "pool, short of memory": lambda: tight(on("s2d-campus", copies=4)),
     "pool, unequal drives": lambda: changed(on("s2d-campus", copies=4), "nodes", "node-p1", drives=9),
     "a nested pool at one site": lambda: on_site_pools(2, copies=4),
-    "a pool of four nodes at one site": lambda: on_site_pools(4),
+    "a pool of four servers at one site": lambda: on_site_pools(4),
     **SWITCHED,
 }
 

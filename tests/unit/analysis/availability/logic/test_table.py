@@ -22,7 +22,7 @@ DESIGNS = {
     "two clusters": lambda: estate("hyper-v-replica", (2, 1), 4),
     "tight memory": lambda: build(Blueprint(2, 1, WitnessPlace.THIRD, vms=4, node_memory_mib=16_384)),
     "active-active": lambda: estate("activecluster", (2, 2), 4, spread=True),
-    "symmetric nodes": lambda: build(Blueprint(7, 7, WitnessPlace.THIRD, vms=7)),
+    "symmetric servers": lambda: build(Blueprint(7, 7, WitnessPlace.THIRD, vms=7)),
 }
 
 

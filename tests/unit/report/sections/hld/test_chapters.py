@@ -66,7 +66,7 @@ def test_capacity_and_migration_have_charts(overruled: Evidence):
     blocks = walk(assemble(overruled, Profile.LLD, "", also=(Chapter.CAPACITY, Chapter.MIGRATION)).blocks)
     charts = {ENGLISH.render(block.caption): ENGLISH.render(block.alt) for block in blocks if isinstance(block, Figure)}
 
-    assert "After a site failure: S1" in charts["Memory of the fullest node, before and after a failure"]
+    assert "After a site failure: S1" in charts["Memory of the fullest server, before and after a failure"]
     assert "Storage switchover: 5\u00a0s" in charts["Duration of the migration's phases"]
 
 

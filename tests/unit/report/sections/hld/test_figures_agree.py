@@ -47,7 +47,7 @@ def test_the_fullest_node_has_all_vms_of_its_site_when_its_neighbour_fails():
     landing = [vm for vm in design.vms if vm.node in {"p1", "p2"}]
     needed_gib = sum(vm.memory.startup_mib + vm.memory.overhead_mib for vm in landing) / 1024
     nodes, _, needed, *_ = rows(Section("", (workload_table(Assessment(design), in_detail=True),)), "Capacity")[
-        "Fullest node if P1 fails"
+        "Fullest server if P1 fails"
     ]
 
     assert (nodes, float(needed)) == ("1", pytest.approx(needed_gib, abs=0.1))

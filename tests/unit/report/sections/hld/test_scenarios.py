@@ -154,4 +154,4 @@ def test_the_slide_of_a_long_scenario_keeps_a_failure_that_interrupts_nothing():
     failure = Action(kind=ActionKind.FAIL, target="node:s1")
     (slide,) = slides_of(project_with(ticked(failure, *(DRAIN, RESUME) * 10)))
     (table,) = (part for part in slide.parts if isinstance(part, SlideTable))
-    assert [cell.text for cell in table.rows[1][1:3]] == ["Failure: node S1", "none"]
+    assert [cell.text for cell in table.rows[1][1:3]] == ["Failure: server S1", "none"]

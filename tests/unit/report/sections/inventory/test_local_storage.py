@@ -47,7 +47,7 @@ def test_a_pool_survives_what_microsoft_states(nodes, copies, with_a_drive, two_
 
 
 def test_two_nodes_need_a_witness_to_survive_one():
-    assert facts(pooled(2, witness=WitnessPlace.NONE))["One node fails"] == ["the cluster loses quorum"]
+    assert facts(pooled(2, witness=WitnessPlace.NONE))["One server fails"] == ["the cluster loses quorum"]
 
 
 def test_each_cluster_has_its_own_copies_and_capacity():
@@ -72,7 +72,7 @@ def test_half_of_a_single_hosts_drives_is_usable():
 def test_a_pool_is_not_described_as_other_storage(shape, profile):
     lines = [*map(plain, texts_of(assemble(evidence_of(pooled(*shape)), profile, "", (Chapter.RUNBOOK,))))]
 
-    assert "Drives per node" in lines
+    assert "Drives per server" in lines
     assert [line for line in lines if re.search(r"\b([Aa]rrays?|LUNs?|SAN|[Rr]ack|Storage Replica)\b", line)] == []
 
 

@@ -83,7 +83,7 @@ def test_a_node_that_is_cabled_differently_leaves_the_series():
 def test_consecutive_proposed_addresses_are_a_range_for_each_site():
     section = addresses_section(SimpleNamespace(design=cluster("activecluster", 16)))
 
-    assert [row[:2] for row in rows("Node addresses (proposed)", section)] == [
+    assert [row[:2] for row in rows("Server addresses (proposed)", section)] == [
         ["P1 … P16", "10.0.10.11 – 10.0.10.26"],
         ["S1 … S16", "10.0.10.27 – 10.0.10.42"],
     ]
@@ -98,7 +98,7 @@ def test_roce_gets_microsofts_traffic_classes_and_pfc_on_the_storage_ports_only(
         ["3", "50 %", "yes"],
         ["0", "49 %", "no"],
     ]
-    assert {row[3]: row[6] for row in ports if row[2] == "Nodes"} == {
+    assert {row[3]: row[6] for row in ports if row[2] == "Servers"} == {
         "10, 20, 30, 100": "no",
         "711": "yes",
         "712": "yes",
@@ -142,7 +142,7 @@ def test_the_ntfs_allocation_unit_grows_with_the_volume(gib, unit):
 @pytest.mark.every_case
 def test_the_networks_chapter_says_what_is_designed():
     assert "are not part of this design" in prose_of(networks_section(design_on(OFFERED[0])))
-    assert "Every node has a team of ports that spans two switches" in prose_of(
+    assert "Every server has a team of ports that spans two switches" in prose_of(
         networks_section(cluster("activecluster"))
     )
 
@@ -179,7 +179,7 @@ def test_iscsi_has_portals_and_initiator_names_instead_of_zones():
         "P1, P2",
     ]
     assert rows("iSCSI initiators", *sections)[2] == ["S1", "iqn.1991-05.com.microsoft:s1.<domain>", "Array S"]
-    assert {row[-1] for row in rows("Paths from each node", *sections)} == {"4"}  # 2 controllers on 2 fabrics
+    assert {row[-1] for row in rows("Paths from each server", *sections)} == {"4"}  # 2 controllers on 2 fabrics
     assert not any(word in prose_of(*sections) for word in ("WWPN", "zone", "HBA", "Fibre Channel"))
 
 

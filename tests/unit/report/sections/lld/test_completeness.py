@@ -101,7 +101,7 @@ def test_encrypted_data_is_restored_from_the_immutable_copy():
 
 @pytest.mark.slow
 def test_the_runbook_names_only_what_the_design_has():
-    assert "nodes and arrays" not in markdown(on_pools(), ENGLISH)
+    assert "servers and arrays" not in markdown(on_pools(), ENGLISH)
     for absent in ("RoCE", "(Other)", "Third site. Cut the power"):
         assert absent not in markdown(on_arrays(), ENGLISH)
 

@@ -35,14 +35,14 @@ def test_the_shipped_file_is_the_one_that_its_script_writes():
 
 @pytest.mark.slow
 def test_a_document_on_the_example_needs_no_warning_and_is_recognised_as_issued(tmp_path):
-    details = DocumentDetails(title="Two nodes", customer="Contoso", author="IT")
+    details = DocumentDetails(title="Two servers", customer="Contoso", author="IT")
     draft, warnings = Project(designs=(single_site(2, vms=2),), document=details), []
     project = issued(draft, "2.0", "2024-03-05")
 
     data = report(project, translator=ENGLISH, kind="docx", word_template=EXAMPLE.content, warn=warnings.append)
 
     texts = [paragraph.text for paragraph in docx.Document(io.BytesIO(data)).paragraphs]
-    assert texts[1:4] == ["High-level design", "Two nodes", "Contoso"]
+    assert texts[1:4] == ["High-level design", "Two servers", "Contoso"]
     assert texts[4:8] == ["Author\tIT", "Version\t2.0", "Date\t5\u00a0March 2024", "Document control"]
     assert texts[-3] == "Legal notice"
     assert (warnings, structure_faults(data)) == ([], [])
