@@ -221,7 +221,7 @@ def left_out_note(count: int, planned: int = 0) -> Message:
 
 
 def on_site_label(design: Design, count: int) -> Message:
-    on_site = msg_n("{n} VM restarts on site", "{n} VMs restart on site", count)
+    on_site = msg_n("{n} VM restarts at its site", "{n} VMs restart at their site", count)
     in_rack = msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", count)
     return worded_for(SiteText(on_site, in_rack), design)
 

@@ -138,11 +138,11 @@ def _effect_sentences(before: Design, after: Design) -> Iterator[Message]:
     if effects.pushed:
         yield msg("Moved aside: {elements}.", elements=_names_and_counts(after, effects.pushed))
     if effects.replanned_networks:
-        yield msg("Changed in the network plan: {networks}.", networks=effects.replanned_networks)
+        yield msg("Updated these networks to match: {networks}.", networks=effects.replanned_networks)
     if effects.assumes_distance:
         yield msg("The sites are assumed to be {km} km apart.", km=USUAL_DISTANCE_KM)
     if effects.is_renamed:
-        yield msg("The variant is now called {label}.", label=after.label)
+        yield msg("The variant is now called {label}, after its number of servers.", label=after.label)
 
 
 def _ids_only_in(design: Design, other: Design) -> tuple[str, ...]:

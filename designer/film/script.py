@@ -165,7 +165,7 @@ def _opening(design: Design, timeline: Timeline) -> Beat:
         if is_running(timeline.start, vm):
             title = msg("{vm} is running on {node}", vm=design.name_of(vm.id), node=design.name_of(vm.node))
             detail = msg(
-                "It is to move to {node} ({site}). Variant: {design}.",
+                "It is about to move to {node} ({site}). This is variant {design}.",
                 design=design.label,
                 node=target.name,
                 site=design.name_of(target.site),

@@ -53,7 +53,7 @@ def scenario(user: User) -> None:
     user.click("Simulate")
     user.click("Start again")
     for action in ("drain P2", "fail Praha"):
-        user.click("Then…")
+        user.click("Add an action…")
         user.enter(action)
     for _ in range(3):
         user.click("nextAction")
@@ -64,12 +64,12 @@ def scenario(user: User) -> None:
 def tiers(user: User) -> None:
     open_sample(user)
     user.click("Requirements")
-    user.click("+ Add a tier")
+    user.click("+ Add a recovery tier")
     user.type("Name", "ERP")
     user.type("Add VMs", "erp*, shop")
     user.type("RTO for a lost site", "5 min")
     user.click("OK")
-    user.click("+ Add a tier")
+    user.click("+ Add a recovery tier")
     user.type("Name", "Can wait")
     user.type("Add VMs", "wiki, logs, print")
     user.click("Restored from backup")

@@ -35,7 +35,7 @@ def film(user: User) -> None:
 
     camera.drag(camera.on_canvas("vm-01"), camera.on_canvas("s1", down=0.8))
     camera.play(6)
-    camera.click_button("Whole design")
+    camera.click_button("Show the whole design")
     camera.hold(0.5)
 
     camera.click(camera.on_canvas("site-p", across=0.1, down=0.58), Qt.MouseButton.RightButton)

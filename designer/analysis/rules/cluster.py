@@ -133,8 +133,8 @@ def single_node_site(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (node.id, site.id),
                 msg(
-                    "{node} is the only server at {site}. If it fails, its VMs must fail over to another site; during "
-                    "its maintenance, the site provides no protection.",
+                    "{node} is the only server at {site}. If it fails, its VMs must fail over to another site. While "
+                    "{node} is in maintenance, no VM can fail over to {site}.",
                     node=node.name,
                     site=site.name,
                 ),
@@ -172,11 +172,14 @@ def enabler_missing(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(bare),
             msg(
-                "The Cluster Enabler is not installed on {nodes}. Groups from the other site cannot migrate there "
-                "or fail over there automatically.",
+                "The Cluster Enabler is not installed on {nodes}. Without it, a server cannot take over resource "
+                "groups from the other site, either by migration or by automatic failover.",
                 nodes=named(design, ids(bare)),
             ),
-            msg("Install it on all servers with the Configure Cluster Enabler wizard, or with geocluster configure."),
+            msg(
+                "Install it on all servers. Use the Configure Cluster Enabler wizard, or run the command “geocluster "
+                "configure”."
+            ),
         )
 
 

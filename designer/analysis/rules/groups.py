@@ -43,10 +43,14 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(lacking),
             msg(
-                "There is no Cluster Enabler resource in {groups}. The storage would not fail over to the other site.",
+                "These resource groups have no Cluster Enabler resource: {groups}. Without it, their storage cannot "
+                "fail over to the other site.",
                 groups=named(design, ids(lacking)),
             ),
-            msg("Configure the groups with the Configure Cluster Enabler wizard, or with geocluster configure."),
+            msg(
+                "Add the resource to these groups. Use the Configure Cluster Enabler wizard, or run the command "
+                "“geocluster configure”."
+            ),
         )
     loose = [group for group in design.groups if group.cluster_enabler_resource and not group.disk_depends_on_enabler]
     if loose:

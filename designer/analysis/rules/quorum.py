@@ -209,8 +209,8 @@ def no_majority_after_site_loss(design: Design) -> Iterator[Observation]:
             witness = loss.witness if _witness_site(design) != loss.lost.id else 0
             left = site_text(loss.left.name)
             stops = msg(
-                "When {lost} fails, {left} has {own} of {total} votes and {need} are needed. The cluster stops "
-                "although automatic failover is required; an administrator must force quorum on {nodes}.",
+                "When {lost} fails, {left} has {own} of {total} votes and {need} are needed. The cluster stops until "
+                "an administrator forces quorum on {nodes}, but the requirements call for automatic failover.",
                 lost=loss.lost.name,
                 left=msg("{site} with the witness", site=left) if witness else left,
                 own=loss.own + witness,

@@ -84,7 +84,7 @@ class StatusItems(QStatusBar):
         errors, warnings = counts[Severity.ERROR], counts[Severity.WARNING]
         parts = [msg_n("{n} error", "{n} errors", errors) if errors else msg("No errors")]
         if judgement.steps_left and not errors:
-            parts = [msg_n("{n} step left", "{n} steps left", judgement.steps_left)]
+            parts = [msg_n("{n} design step left", "{n} design steps left", judgement.steps_left)]
         if warnings:
             parts.append(msg_n("{n} warning", "{n} warnings", warnings))
         is_unknown = judgement.is_stale and not judgement.findings

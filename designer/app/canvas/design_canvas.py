@@ -159,7 +159,9 @@ class DesignCanvas(QWidget):
         design = self.design
         if design is None or placeable.needs_point(design):
             self._use("place", PlaceTool(self.host, placeable))
-            self.overlays.show_instruction(msg("{what}: click where it belongs. Esc cancels.", what=placeable.text))
+            self.overlays.show_instruction(
+                msg("{what}: click in the diagram to place it, or press Esc to cancel.", what=placeable.text)
+            )
         else:
             self.use_select()
             self.insert(placeable, self.host.pointer_place())

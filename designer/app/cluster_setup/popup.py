@@ -43,7 +43,7 @@ from designer.planning.platforms import product_label
 from designer.planning.storage_choice import runs_on
 
 SETUP_TITLE = msg("Architecture and storage")
-_CLASSIC = msg("EMC arrays of this version")
+_CLASSIC = msg("Legacy EMC arrays")
 _STORAGE = {san: str(name_of_choice(san)) if san else "Storage Spaces Direct" for san in (*SanProtocol, None)}
 _SHORT = {SanProtocol.FC: "FC", SanProtocol.ISCSI: "iSCSI", None: "S2D"}
 _OWN_DISKS = msg("own disks")

@@ -75,7 +75,7 @@ class NewClusterDialog(PreviewDialog):
         self._show_more()
         tip = msg("Fills in a 2+1 cluster with EMC arrays and a LUN for each VM")
         self.classic = secondary_button(
-            context, msg("Classic 2008 R2 cluster"), self.show_classic, icon="history", tip=tip
+            context, msg("Fill in a 2008 R2 example"), self.show_classic, icon="history", tip=tip
         )
         self.foot.insertWidget(0, self.classic)
         self.resize(1200, 660)

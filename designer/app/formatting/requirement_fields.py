@@ -174,7 +174,7 @@ SITES: Section = (
     (
         PageField(table.SITE_PLACE, key="primary"),
         PageField(table.SITE_PLACE, key="secondary"),
-        _amount(table.MAX_LINK, Requirements, "max_link_mbit", msg_in("short label", "Max. circuit speed")),
+        _amount(table.MAX_LINK, Requirements, "max_link_mbit", msg_in("short label", "Max. link bandwidth")),
     ),
     (_site("primary-rack"), _site("secondary-rack"), _site("third")),
 )

@@ -27,7 +27,7 @@ from designer.film.beat import Beat
 from designer.report.slides.deck import COUNTER_BOX, Slide
 
 PREPARING = msg("Preparing the slides")
-_KEYS_HINT = msg("Click or → to advance  ·  ← back  ·  O outline  ·  P pause a film  ·  B blank  ·  Esc to end")
+_KEYS_HINT = msg("Click or →: next  ·  ←: back  ·  O: outline  ·  P: pause animation  ·  B: blank screen  ·  Esc: end")
 _END_HINT = msg("This is the last slide. Esc ends the presentation.")
 _OUTLINE = msg("Outline of the slides (O)")
 _PROGRESS_WIDTH = 240

@@ -38,7 +38,7 @@ class EmptyCanvas(QWidget):
         """Show the hints for an empty variant or, if ``variant`` is False, for a project without variants."""
         if variant:
             title = msg("This variant is empty")
-            hint = msg("Click the dashed outline, press Insert, or drag an element from the palette.")
+            hint = msg("To start drawing, click the dashed outline, press Insert, or drag an element from the left.")
         else:
             title = msg("This project has no variants")
             hint = msg("Add one, or use Undo to restore a removed variant.")

@@ -108,7 +108,7 @@ def _with_quorum(candidate: ChangedDesign) -> Iterator[ChangedDesign]:
 def _vote_changes(before: Design, after: Design) -> Iterator[Message]:
     changed = [node for node in after.nodes if node.votes != before.node(node.id).votes]
     if silent := tuple(node.name for node in changed if not node.votes):
-        yield msg_n("no vote for {nodes}", "no votes for {nodes}", len(silent), nodes=silent)
+        yield msg_n("no quorum vote for {nodes}", "no quorum votes for {nodes}", len(silent), nodes=silent)
     if voting := tuple(node.name for node in changed if node.votes):
         yield msg_n("a vote for {nodes}", "votes for {nodes}", len(voting), nodes=voting)
 

@@ -15,7 +15,7 @@ _DRAWBACKS: dict[OverviewTopic, Message | SiteText] = {
     OverviewTopic.NODE: msg("would be hit harder by a failed server"),
     OverviewTopic.SITE: SiteText(msg("would be hit harder by a lost site"), msg("would be hit harder by a lost rack")),
     OverviewTopic.LINK: msg("would be hit harder if the link between the sites fails"),
-    OverviewTopic.SITE_THEN_NODE: msg("would leave more VMs off after a second failure"),
+    OverviewTopic.SITE_THEN_NODE: msg("would run fewer VMs if a site and then a server failed"),
     OverviewTopic.HEADROOM: msg("would have less memory for the VMs after a failover"),
     OverviewTopic.WARNINGS: msg("would write more slowly"),
 }
@@ -30,18 +30,21 @@ def worded(candidate: ChangedDesign, changed: Assessment, gain: Gain, reference:
     else:
         label = msg("{label} with {change}", label=base.label, change=candidate.name)
         claim = _gain_text(base.label, changed, gain, reference)
-        opening = msg("With {changes}, {claim}", changes=candidate.changes, claim=claim)
+        opening = msg("With {changes}, variant {claim}", changes=candidate.changes, claim=claim)
 
     drawback = _drawback(changed, reference)
     if gain is Gain.LOWER_COST:
         price = drawback and msg("However, it {drawback}.", drawback=drawback)
     else:
-        difference = difference_of(changed, reference).percent_text
+        cost = difference_of(changed, reference)
+        difference = cost.percent_text
         if candidate.name is None or base.id != reference.design.id:
-            difference = msg("{difference}, compared with {label}", difference=difference, label=reference.design.label)
+            label_of_other = reference.design.label
+            more_or_less = msg("{difference} than {label}", difference=difference, label=label_of_other)
+            difference = more_or_less if cost.amount else msg("the same as {label}", label=label_of_other)
         price = msg("It would cost {difference}.", difference=difference)
         if drawback:
-            price = msg("It would cost {difference}, and {drawback}.", difference=difference, drawback=drawback)
+            price = msg("It would cost {difference}. However, it {drawback}.", difference=difference, drawback=drawback)
     return Improvement(base.id, label, candidate.changes, sentences(opening, price, candidate.caveat), changed)
 
 

@@ -23,7 +23,7 @@ def explain_state_check(vm: str, source: str, target: str) -> Narration:
             source=source,
             target=target,
         ),
-        msg("A move requires both servers to be in the cluster and the target to be a possible owner."),
+        msg("Both servers must be in the cluster, and the destination server must be listed as a possible owner."),
         msg("The cluster would refuse the request as invalid in this state."),
         "docs/model/migration.md; S9",
         StepKind.STATE_CHECKED,
@@ -74,7 +74,7 @@ def explain_setup(vm: str, source: str, target: str, memory_mib: int, *, way: Mi
         )
     else:
         why = msg(
-            "Memory is reserved before the transfer starts. The copy uses the network {network}.",
+            "Memory is reserved at the destination first. The VM's memory is then copied over the network “{network}”.",
             network=network,
         )
     return Narration(

@@ -141,7 +141,7 @@ def stage_caption(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
             "Pre-copy resends the dirty pages in {n} more rounds.",
             count,
         )
-        return Caption(msg("What {vm} has changed meanwhile is copied again", vm=vm), rounds)
+        return Caption(msg("Memory that {vm} changed meanwhile is copied again", vm=vm), rounds)
     captions = _captions_for_vm(vm, source, target, memory_text(step.state.vm(move.subject).assigned_mib))
     if not design.vm(move.subject).is_vm:
         captions |= _captions_for_role(vm, source, target)
@@ -172,7 +172,7 @@ def _resource_caption(episodes: Episodes, vm_id: str, variant: StageOfMove, node
             ResourceKind.ENABLER: msg("The storage is ready for {node}", node=node),
             ResourceKind.DISK: msg("{node} attaches the disk of {vm}", node=node, vm=vm),
             ResourceKind.CONFIGURATION: msg("{node} loads the settings of {vm}", node=node, vm=vm),
-            ResourceKind.VM: msg("{node} takes charge of {vm}", node=node, vm=vm),
+            ResourceKind.VM: msg("{node} brings {vm} online", node=node, vm=vm),
         }
         return Caption(
             titles.get(variant.resource) or msg("{node} starts {resource}", node=node, resource=name),
@@ -180,8 +180,8 @@ def _resource_caption(episodes: Episodes, vm_id: str, variant: StageOfMove, node
             rule=msg("The parts start in the reverse order, from the bottom up."),
         )
     titles = {
-        ResourceKind.VM: msg("{node} lets go of {vm}", node=node, vm=vm),
-        ResourceKind.CONFIGURATION: msg("{node} closes the settings of {vm}", node=node, vm=vm),
+        ResourceKind.VM: msg("{node} takes {vm} offline", node=node, vm=vm),
+        ResourceKind.CONFIGURATION: msg("{node} unloads the settings of {vm}", node=node, vm=vm),
         ResourceKind.DISK: msg("{node} detaches the disk of {vm}", node=node, vm=vm),
         ResourceKind.ENABLER: msg("{node} gives up control of the storage", node=node),
     }
@@ -206,7 +206,7 @@ def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Cap
         ),
         MigrationStage.SETUP: (
             msg("{node} makes room for {vm}", node=target, vm=vm),
-            msg("Hyper-V creates an empty planned VM, and reserves {memory} of memory for it.", memory=memory),
+            msg("Hyper-V creates an empty placeholder VM and reserves {memory} of memory for it.", memory=memory),
         ),
         MigrationStage.FIRST_ROUND: (
             msg("The memory is copied to {node} while {vm} keeps running", node=target, vm=vm),
@@ -217,7 +217,7 @@ def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Cap
             msg("The blackout begins, and the last dirty pages are sent to {node}.", node=target),
         ),
         MigrationStage.STATE: (
-            msg("The settings of {vm} follow its memory", vm=vm),
+            msg("The settings of {vm} are copied too", vm=vm),
             msg("The configuration and the CPU and device state are sent to {node}.", node=target),
         ),
         MigrationStage.SAVE: (

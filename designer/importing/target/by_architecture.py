@@ -66,8 +66,8 @@ class OneSiteSizing:
         yield msg("The new servers run {system}.", system=facts(plan.era).label)
         yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)
         yield msg(
-            "A cluster at one site is to run all VMs with a server down, {headroom}\u00a0% of its memory free and at "
-            "most {ratio} vCPUs per core.",
+            "If one server fails, a single-site cluster must still run all VMs, with {headroom}\u00a0% of its memory "
+            "free and at most {ratio} vCPUs per core.",
             headroom=target.headroom_percent,
             ratio=Decimal(target.vcpus_per_core),
         )
@@ -136,21 +136,27 @@ class StretchedSizing:
 
     def assumptions(self, plan: TargetPlan, product: StorageProduct) -> Iterator[Message]:
         target = plan.target
-        yield msg("The new servers run {system}, with {product}.", system=facts(plan.era).label, product=product.label)
+        yield msg(
+            "The new servers run {system}. The storage product is {product}.",
+            system=facts(plan.era).label,
+            product=product.label,
+        )
         yield msg("Memory, vCPUs and disks are sized for {growth}\u00a0% growth.", growth=target.growth_percent)
         yield msg(
-            "After the loss of a site, the other is to run all VMs with {headroom}\u00a0% of its memory free.",
+            "If one site is lost, the other site must run all VMs and still have {headroom}\u00a0% of its memory free.",
             headroom=target.headroom_percent,
         )
         yield msg(
-            "After the loss of a site, a physical core is to carry at most {ratio} vCPUs.",
+            "If one site is lost, there must be no more than {ratio} vCPUs per physical core.",
             ratio=Decimal(target.vcpus_per_core),
         )
         yield from _shortfalls(plan)
         fill = VOLUME_FILL_PERCENT
         if product.uses_csv:
             yield msg(
-                "VMs are packed onto CSVs by disk size; after growth, a CSV is at most {fill}\u00a0% full.", fill=fill
+                "VMs are assigned to CSVs by disk size. Each CSV is sized to be at most {fill}\u00a0% full after the "
+                "planned growth.",
+                fill=fill,
             )
         else:
             yield msg("Each VM has its own LUN, which after growth is at most {fill}\u00a0% full.", fill=fill)

@@ -38,9 +38,7 @@ def demand_of(estate: Inventory, options: ImportOptions, era: Era) -> WorkloadDe
     if not workload.vms:
         raise DesignerError(
             "sizing-no-vms",
-            msg(
-                "There is no running VM to size a cluster for. Include powered-off VMs, or take the hosts as they are."
-            ),
+            msg("There is no running VM to size a cluster for. Include powered-off VMs, or keep the existing hosts."),
         )
     vms = tuple(
         vm.evolve(

@@ -69,4 +69,4 @@ def layout_name(layout: NetworkLayout | None) -> Message | str:
 
 def layout_meaning(layout: NetworkLayout | None, *, on_iscsi: bool) -> Message:
     meaning = LAYOUT_MEANINGS[layout]
-    return sentences(meaning, msg("iSCSI adds two ports.")) if on_iscsi else meaning
+    return sentences(meaning, msg("iSCSI uses two more ports.")) if on_iscsi else meaning

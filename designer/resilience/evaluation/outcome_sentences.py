@@ -122,8 +122,8 @@ FORCE_AND_REVERSE = msg_n(
     0,
 )
 FORCE_AND_CHECK = msg_n(
-    "{who} is down until an administrator forces quorum on {where} and decides to use the copy there.",
-    "{who} are down until an administrator forces quorum on {where} and decides to use the copy there.",
+    "{who} is down until an administrator forces quorum on {where} and decides to use that site's copy of the data.",
+    "{who} are down until an administrator forces quorum on {where} and decides to use that site's copy of the data.",
     0,
 )
 OUTAGE = msg_n(

@@ -31,8 +31,8 @@ def quorum_text(design: Design, quorum: Quorum) -> Message | None:
         counted = msg("No partition has quorum: no running server has a vote.")
     elif not quorum.winners:
         counted = msg(
-            "No partition has quorum: {need} of {total} votes are needed, and no partition has more than {most} of "
-            "them.",
+            "No partition has quorum: it takes {need} of the {total} votes, and the most that any part of the cluster "
+            "has is {most}.",
             need=quorum.need,
             total=quorum.total,
             most=quorum.gathered,

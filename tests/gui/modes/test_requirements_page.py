@@ -429,7 +429,7 @@ def test_a_sizing_choice_is_made_for_all_variants_or_for_one(page, controller):
 
     QTest.keyClick(scope, Qt.Key.Key_Up)
     assert tick.checkState() is Qt.CheckState.PartiallyChecked
-    assert page.sizing.note.text() == "Same servers at both sites: only in 2+1."
+    assert page.sizing.note.text() == "Same server size at both sites: only in 2+1."
     tick.click()
     assert choices() == [True, True]
     tick.click()

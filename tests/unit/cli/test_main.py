@@ -158,7 +158,7 @@ def test_compare_suggests_a_witness_unless_it_asks_about_one(ask: Ask, article: 
     assert found["suggestion"] == {
         "based_on": "two-plus-one",
         "label": "2+1 with a witness",
-        "changes": ["a file share witness at a third site", "no vote for P2"],
+        "changes": ["a file share witness at a third site", "no quorum vote for P2"],
     }
 
 

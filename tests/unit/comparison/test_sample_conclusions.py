@@ -39,7 +39,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     assert (found.step_down.design, found.step_up.design) == ("one-plus-one", "two-plus-two")
     assert "does not meet the target for restart on site" in str(found.step_down.text)
     assert "one server more" in str(found.step_up.text)
-    assert changes(improvements_of(sample_project("article"))[0])[-1] == "no vote for P2"
+    assert changes(improvements_of(sample_project("article"))[0])[-1] == "no quorum vote for P2"
 
 
 @pytest.mark.parametrize("name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "s2d-campus"])

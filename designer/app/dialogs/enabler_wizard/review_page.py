@@ -17,8 +17,8 @@ _LIST_WIDTH = 208
 class ReviewPage(EnablerPage):
     def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg(
-            "Each group's disks depend on its Cluster Enabler resource, which makes the storage writable at the "
-            "owner's site before they come online."
+            "In each group, the Cluster Enabler resource starts first and makes the storage writable at the site "
+            "where the group runs. Only then do the disks come online."
         )
         super().__init__(context, draft, intro)
         self.groups = self._table(msg("Groups"), (msg("Group"), msg("State")), (1, 1))

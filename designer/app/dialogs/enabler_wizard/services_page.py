@@ -21,7 +21,10 @@ _ID = Qt.ItemDataRole.UserRole
 
 class ServicesPage(EnablerPage):
     def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
-        intro = msg("Select the services that must be able to run at both sites. The others are left as they are.")
+        intro = msg(
+            "Select the VMs and other clustered services that must be able to run at both sites. The wizard changes "
+            "only those."
+        )
         super().__init__(context, draft, intro)
         self.services = QTreeWidget()
         self.services.setAccessibleName(context.text(msg("Detected services")))

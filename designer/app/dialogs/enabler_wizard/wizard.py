@@ -105,6 +105,8 @@ class EnablerWizard(Wizard):
             return
         self._controller.show_design(self.draft.design_id)
         if self._controller.project is not before:
-            text = msg("The Cluster Enabler is configured in {variant}.", variant=self.draft.after.label)
-            self._controller.notify(Notice(text, NoticeSeverity.DONE, msg("One Undo reverts the whole wizard.")))
+            text = msg("The Cluster Enabler is now configured in variant {variant}.", variant=self.draft.after.label)
+            self._controller.notify(
+                Notice(text, NoticeSeverity.DONE, msg("Undo reverts all of these changes at once."))
+            )
         self.accept()

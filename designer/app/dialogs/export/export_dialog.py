@@ -174,7 +174,7 @@ class ExportDialog(Dialog):
         self.recommend = parts.secondary_button(context, msg("Recommend this"), self._recommend, icon="star")
         self.status, self.error = parts.compact_label(context, Role.DIM), parts.compact_label(context, Role.FAILED)
         self.files = FileList(context)
-        self.issue = QCheckBox(context.text(msg("Issue as version")))
+        self.issue = QCheckBox(context.text(msg("Issue as final version")))
         self.issue.setObjectName("issue")
         self.version = parts.named(QLineEdit(), "version", context.text(msg("Version")))
         self.version.setFixedWidth(72)
@@ -316,14 +316,14 @@ class ExportDialog(Dialog):
     def _status(self) -> Message | str:
         project = self._controller.project
         if self._is_shown_file:
-            return msg("As shown in the window.")
+            return msg("The export contains what the main window shows now.")
         texts = []
         if self._moves_star:
             texts.append(msg("Exporting makes this variant your recommendation."))
         elif self._lacks_star:
             texts.append(msg("No variant has the star, so the documents describe this one and recommend none."))
         elif len(project.designs) > 1 and self._document.design_id is None:
-            texts.append(msg("The recommended variant."))
+            texts.append(msg("This is the recommended variant."))
         elif len(project.designs) > 1:
             texts.append(msg("This variant is exported alone, without the comparison."))
         if self._review is not None and self._review.issued_as:

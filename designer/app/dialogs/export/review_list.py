@@ -27,7 +27,9 @@ class ReviewList(QWidget):
         super().__init__()
         self._context = context
         self._review: ExportReview | None = None
-        self.open_points = parts.link_button(context, msg("No open points"), self._list_items)
+        self.open_points = parts.link_button(
+            context, msg("Nothing is left to settle before you export."), self._list_items
+        )
         self.open_points.setAutoDefault(False)
         self.open_points.setCheckable(True)
         self.state = parts.compact_label(context, Role.DIM)
@@ -43,7 +45,7 @@ class ReviewList(QWidget):
         if is_reviewing:
             state = msg("Checking what is still open…")
         elif review is not None and not count:
-            state = msg("No open points")
+            state = msg("Nothing is left to settle before you export.")
         self.state.setText(self._context.text(state))
         self.open_points.setText(self._context.text(msg_n("{n} open point", "{n} open points", count)))
         self.open_points.setVisible(count > 0)

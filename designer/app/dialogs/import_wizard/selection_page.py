@@ -88,8 +88,8 @@ class SelectionPage(QWidget):
         hint = msg("Filter by name, host or operating system…")
         self.filter = filter_field(self._context, hint, hint)
         self.filter.textChanged.connect(self._list_vms)
-        self.take_listed = secondary_button(self._context, msg("Take the listed VMs"))
-        self.leave_listed = secondary_button(self._context, msg("Leave them out"))
+        self.take_listed = secondary_button(self._context, msg("Tick all shown"))
+        self.leave_listed = secondary_button(self._context, msg("Untick all shown"))
         for button in (self.take_listed, self.leave_listed):
             button.clicked.connect(partial(self._tick_listed, is_taken=button is self.take_listed))
         return row(grows(self.filter), self.take_listed, self.leave_listed, spacing=8)

@@ -115,7 +115,7 @@ class TargetPage(QWidget):
         self.era = add_version_box(form, self._context)
         self.button, self.options = add_setup_button(form, self._context), ProductOptions(self._context, form)
         self.volumes = form.number(msg("Number of CSVs"), 0, _MAX_VOLUMES)
-        self.one_location = form.flag(msg("Both sites in one location"))
+        self.one_location = form.flag(msg("Both sites on one campus"))
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)
         form.heading(msg("Servers"))
@@ -172,7 +172,7 @@ class TargetPage(QWidget):
                 [self._context.text(assumption) for assumption in draft.assumptions[len(draft.warnings) :]]
             )
             remarks = sentences(_storage_text(draft), measured_use_text(draft.design))
-            later = msg("Growth and targets come next, on Requirements.")
+            later = msg("You can set growth and recovery targets later, on the Requirements page.")
             self.disks.setText(self._context.text(sentences(remarks, later)))
             if self.each_architecture.isChecked():
                 self.variants.show_rows([self._row(sized.variant, sized) for sized in draft.sizes], set())
@@ -315,8 +315,8 @@ def _key(variant: Variant, target: Target) -> str:
 def _storage_text(draft: Draft) -> Message:
     luns = draft.design.luns
     return msg_n(
-        "Disks limit no variant: the storage is sized for them, with {n} volume of {capacity}.",
-        "Disks limit no variant: the storage is sized for them, with {n} volumes of {capacity} in total.",
+        "The storage is sized to fit the VMs' disks: {n} volume of {capacity}.",
+        "The storage is sized to fit the VMs' disks: {n} volumes, {capacity} in total.",
         len(luns),
         capacity=size_text(sum(lun.r1.size_gib for lun in luns) * MIB_PER_GIB),
     )

@@ -49,7 +49,7 @@ from designer.persistence.template_file import load_company_template
 
 READING, PROPOSING = "reading an inventory", "proposing a design"
 COLUMNS, SELECTION, TARGET = range(3)
-_TITLES = (msg("Check the columns"), msg("Choose the VMs"), msg("Size the target"))
+_TITLES = (msg("Check the columns"), msg("Choose the VMs"), msg("Size the cluster"))
 
 
 class ImportWizard(Wizard):
@@ -171,10 +171,10 @@ class ImportWizard(Wizard):
         text = self._context.text
         self.updating = QRadioButton(text(msg("Update the VMs of all variants")))
         self.sized = QRadioButton(text(msg("Size a new cluster")))
-        self.as_they_are = QRadioButton(text(msg("Take the hosts as they are")))
+        self.as_they_are = QRadioButton(text(msg("Keep the existing hosts")))
         self.as_variant = QRadioButton(text(msg("Add to this project")))
         self.as_project = QRadioButton(text(msg("Separate project")))
-        self.without_names = QCheckBox(text(msg("Replace names with numbers")))
+        self.without_names = QCheckBox(text(msg("Anonymize: replace imported names with numbers")))
         for buttons in ((self.updating, self.sized, self.as_they_are), (self.as_variant, self.as_project)):
             group = QButtonGroup(self)
             for button in buttons:
@@ -451,11 +451,15 @@ class ImportWizard(Wizard):
         if source is None or (estate := source.estate) is None:
             return self._path.name
         if place > COLUMNS:
-            return self.selection.totals.text() if place == TARGET else msg("Untick what stays out of the new cluster.")
+            return (
+                self.selection.totals.text()
+                if place == TARGET
+                else msg("Untick the VMs that will not move to the new cluster.")
+            )
         return msg(
             "{file} · {source} · {vms} and {hosts} found",
             file=self._path.name,
-            source=msg("plain list") if source.mapping.is_adjustable else name_source(estate.origin),
+            source=msg("generic VM list") if source.mapping.is_adjustable else name_source(estate.origin),
             vms=msg_n("{n} VM", "{n} VMs", len(estate.machines)),
             hosts=msg_n("{n} host", "{n} hosts", len(estate.hosts)),
         )

@@ -32,7 +32,7 @@ class VariantSource(IntEnum):
 
 _TITLES = {
     VariantSource.COUNTS: msg("Other server counts"),
-    VariantSource.PROPOSALS: msg("Proposed for the client"),
+    VariantSource.PROPOSALS: msg("Proposed from requirements"),
     VariantSource.EMPTY: msg_in("a variant", "Empty"),
 }
 

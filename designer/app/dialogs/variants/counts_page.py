@@ -63,7 +63,13 @@ class CountsPage(QWidget):
         suggested = _suggested_counts(design, shape, controller.project.designs)
         self.line.setText(suggested.removesuffix(self._present.offer.implied_counts))
         self.witness = form.choice(msg("Witness"))
-        form.note(msg("Your names, sizes and VM placements are kept; the rest is generated."), is_wide=True)
+        form.note(
+            msg(
+                "The new variants keep the names, sizes and VM placements that you set. Everything else is filled in "
+                "for you."
+            ),
+            is_wide=True,
+        )
         self.list = CardList()
         self.refusal = compact_label(context, Role.FAILED)
         results = column(self.refusal, grows(self.list.area))

@@ -79,7 +79,7 @@ def variant_facts(design: Design) -> tuple[Message | str, ...]:
     sizes = tuple(memory_text(size) for size in dict.fromkeys(node.memory_mib for node in design.nodes))
     return (
         design.label,
-        msg_n("{n} server with {memory}", "{n} servers with {memory}", len(design.nodes), memory=sizes),
-        *([msg("configured votes: {votes}", votes="+".join(map(str, votes)))] if votes else []),
+        msg_n("{n} server with {memory}", "{n} servers with {memory} each", len(design.nodes), memory=sizes),
+        *([msg("quorum votes: {votes}", votes="+".join(map(str, votes)))] if votes else []),
         role_counts(design.vms),
     )

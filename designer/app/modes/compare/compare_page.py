@@ -214,7 +214,7 @@ class ComparePage(QWidget):
         self._progress_place = container(row(self._progress))
         self.again = push_button(context, msg("Compare again"), self.refresh)
         self._add_button = push_button(context, msg("Add variants…"), self.new_asked)
-        text, tip = msg("Play in all variants"), msg("Plays one failure in all variants side by side")
+        text, tip = msg("Simulate in all variants"), msg("Plays one failure in all variants side by side")
         self.together = push_button(context, text, self.play_deciding, icon="player-play", accent=True, tip=tip)
         self.variants = VariantMenu(context)
         self.variants.variant_toggled.connect(self._toggle_variant)

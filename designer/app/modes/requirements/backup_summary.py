@@ -46,7 +46,7 @@ class BackupSummary(QWidget):
         policy = design.cluster.requirements.backup
         self._design_id = design.id
         self._policy = policy
-        self.text.setText(text(BACKUP.text(policy) if policy else msg("none: backup is not sized, priced or timed")))
+        self.text.setText(text(BACKUP.text(policy) if policy else msg("None. Backup is not part of this design.")))
         self.button.setText(text(msg("Edit…") if policy else _ADD))
         self.button.setAccessibleName(text(BACKUP.title if policy else _ADD))
         self.button.setAccessibleDescription(self.text.text())

@@ -35,7 +35,7 @@ class TierTable(QWidget):
         super().__init__()
         self._controller, self._context = controller, context
         self._names: list[str] = []
-        self.add = push_button(context, msg("+ Add a tier"), lambda: self.edit(None))
+        self.add = push_button(context, msg("+ Add a recovery tier"), lambda: self.edit(None))
         self.add.setProperty("kind", "link")
         self.add.setAutoDefault(True)
         self.cells = [[self._cell(line, place) for place in range(len(_HEADS))] for line in range(MOST_TIERS + 1)]

@@ -59,7 +59,7 @@ class ScenarioColumn(QWidget):
         self.suggested.setObjectName("nextAction")
         self.suggested.setAccessibleDescription(context.text(msg("Play the administrator's next action")))
         self.loss = hint_label(context, role=Role.FAILED)
-        self.then = push_button(context, msg("Then…"), tip=msg("Add an action at the moment shown"))
+        self.then = push_button(context, msg("Add an action…"), tip=msg("Add an action at the moment shown"))
         self.hint = hint_label(context, msg("Or drag a VM to a server, or right-click anything in the picture."))
         self.hint.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.notes = hint_label(context, role=Role.TEXT)

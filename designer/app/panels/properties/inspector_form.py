@@ -320,7 +320,7 @@ class InspectorForm(QScrollArea):
         elif isinstance(element, Array) and (luns := design.luns_on(element.id)):
             text = msg_n("Select its {n} LUN pair", "Select its {n} LUN pairs", len(luns))
             if not any(lun.r2 for lun in luns):
-                text = msg_n("Select its {n} LUN", "Select its {n} LUNs", len(luns))
+                text = msg_n("Select the {n} LUN on this array", "Select the {n} LUNs on this array", len(luns))
             self._add_link(text, "lunsOfArray").clicked.connect(partial(self._select_luns, element.id))
         elif isinstance(element, Site) and _has_counterpart(design, element):
             self._add_link(msg("Swap primary and secondary site"), "swapSites").clicked.connect(self.roles_asked)

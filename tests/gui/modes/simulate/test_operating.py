@@ -1,4 +1,4 @@
-"""Acting on the picture of Simulate, in the real window: drags, menus and Then…."""
+"""Acting on the picture of Simulate, in the real window: drags, menus and Add an action…."""
 
 import pytest
 from PySide6.QtCore import QPoint, Qt

@@ -142,7 +142,7 @@ def tab_to(page: SimulatePage, widget) -> None:
 
 
 def then(page: SimulatePage, words: str) -> None:
-    """Type an action into Then…, and go to the end of the run."""
+    """Type an action into Add an action…, and go to the end of the run."""
     tab_to(page, page.column.then)
     press(page, Key.Key_Space)
     search = page.operator.dialog.search

@@ -55,13 +55,13 @@ _STAGES: dict[str, tuple[_Shows, str]] = {
     "{node} must be able to run the VM and reach its storage.": (_CHECKING, "target"),
     "{node} must be able to run the service and reach its storage.": (_CHECKING, "target"),
     "{node} makes room for {vm}": (_does("connect"), "target"),
-    "Hyper-V creates an empty planned VM, and reserves {memory} of memory for it.": (_does("connect"), ""),
+    "Hyper-V creates an empty placeholder VM and reserves {memory} of memory for it.": (_does("connect"), ""),
     "The memory is copied to {node} while {vm} keeps running": (_sends(is_first=True), "target"),
     "The first round of the pre-copy sends all {memory}.": (_sends(is_first=True), ""),
-    "What {vm} has changed meanwhile is copied again": (_sends(is_first=False), ""),
+    "Memory that {vm} changed meanwhile is copied again": (_sends(is_first=False), ""),
     "{vm} pauses, and the rest of its memory is copied": (_is("paused", "source"), ""),
     "The blackout begins, and the last dirty pages are sent to {node}.": (_is("paused", "source"), "target"),
-    "The settings of {vm} follow its memory": (_does("send-state"), ""),
+    "The settings of {vm} are copied too": (_does("send-state"), ""),
     "The configuration and the CPU and device state are sent to {node}.": (_does("send-state"), "target"),
     "{vm} stops and its memory is saved": (_is("saving", "source"), ""),
     "The VM is unavailable while {memory} are written to its disk.": (_is("saving", "source"), ""),
@@ -108,8 +108,8 @@ def stage(claim: Claim) -> None:
 _RESOURCE_CHANGES = {
     "The resource {resource} goes offline on {node}.": ("OFFLINE", None),
     "{node} stops {resource}": ("OFFLINE", None),
-    "{node} lets go of {vm}": ("OFFLINE", "Virtual Machine"),
-    "{node} closes the settings of {vm}": ("OFFLINE", "Virtual Machine Configuration"),
+    "{node} takes {vm} offline": ("OFFLINE", "Virtual Machine"),
+    "{node} unloads the settings of {vm}": ("OFFLINE", "Virtual Machine Configuration"),
     "{node} detaches the disk of {vm}": ("OFFLINE", "Physical Disk"),
     "{node} gives up control of the storage": ("OFFLINE", "Cluster Enabler"),
     "The resource {resource} comes online on {node}.": ("ONLINE", None),
@@ -117,7 +117,7 @@ _RESOURCE_CHANGES = {
     "The storage is ready for {node}": ("ONLINE", "Cluster Enabler"),
     "{node} attaches the disk of {vm}": ("ONLINE", "Physical Disk"),
     "{node} loads the settings of {vm}": ("ONLINE", "Virtual Machine Configuration"),
-    "{node} takes charge of {vm}": ("ONLINE", "Virtual Machine"),
+    "{node} brings {vm} online": ("ONLINE", "Virtual Machine"),
 }
 """Each sentence with the direction of the change, and the resource that it means if it does not name one."""
 

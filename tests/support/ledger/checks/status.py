@@ -71,7 +71,7 @@ def starting_point(claim: Claim) -> None:
     expect(claim["design"] == claim.ledger.design.label, "that is another design")
 
 
-@checks([Place.OPENING], "It is to move to {node} ({site}). Variant: {design}.")
+@checks([Place.OPENING], "It is about to move to {node} ({site}). This is variant {design}.")
 def is_to_move(claim: Claim) -> None:
     target = claim.ledger.design.node(claim.ledger.turns[0].action.to)
     claim.expect_names("node", "nodes", {target.id})

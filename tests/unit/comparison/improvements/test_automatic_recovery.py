@@ -21,10 +21,10 @@ def accepting_manual_recovery(blueprint):
     [
         (Blueprint(1, 1), [WITNESS]),  # 2 of 3 with the share
         (Blueprint(2, 2), [WITNESS]),  # 3 of 5
-        (Blueprint(2, 1), [WITNESS, "no vote for P2"]),  # 2 of 4 with the share alone, 2 of 3 with both changes
-        (Blueprint(3, 1), [WITNESS, "no votes for P2 and P3"]),
-        (Blueprint(1, 2), [WITNESS, "no vote for S2"]),  # here the loss of the secondary site is the hard one
-        (Blueprint(2, 1, witness=WitnessPlace.THIRD), ["no vote for P2"]),
+        (Blueprint(2, 1), [WITNESS, "no quorum vote for P2"]),  # 2 of 4 with the share alone, 2 of 3 with both changes
+        (Blueprint(3, 1), [WITNESS, "no quorum votes for P2 and P3"]),
+        (Blueprint(1, 2), [WITNESS, "no quorum vote for S2"]),  # here the loss of the secondary site is the hard one
+        (Blueprint(2, 1, witness=WitnessPlace.THIRD), ["no quorum vote for P2"]),
     ],
 )
 def test_the_smallest_change_of_witness_and_votes(blueprint, expected):
@@ -45,7 +45,9 @@ def test_the_text_names_the_changes_the_gain_and_the_drawback():
     """With equal votes, the sites race for the witness if the LAN between them fails."""
     text = plain(best_improvement(accepting_manual_recovery(Blueprint(2, 1))).text)
 
-    assert text.startswith(f"With {WITNESS} and no vote for P2, 2+1 would recover from a lost site automatically, in")
+    assert text.startswith(
+        f"With {WITNESS} and no quorum vote for P2, variant 2+1 would recover from a lost site automatically, in"
+    )
     assert text.endswith("% more, and would be hit harder if the link between the sites fails.")
 
 

@@ -30,13 +30,13 @@ def test_the_cheapest_of_the_variants_that_can_be_mended_comes_first():
     found = best_improvement(*(CONFIRMED.write(design, {AUTOMATIC_SITE_RECOVERY.id: True}) for design in designs))
 
     assert (found.based_on, str(found.label)) == ("two-plus-one", "2+1 with a witness")
-    assert changes(found) == ["a file share witness at a third site", "no vote for P2"]
+    assert changes(found) == ["a file share witness at a third site", "no quorum vote for P2"]
 
 
 def test_a_cheaper_variant_is_mended_although_another_meets_every_target():
     found = best_improvement(*(build(Blueprint(*nodes, witness=THIRD)) for nodes in ((1, 1), (2, 2), (2, 1))))
 
-    assert (found.based_on, changes(found)) == ("two-plus-one", ["no vote for P2"])
+    assert (found.based_on, changes(found)) == ("two-plus-one", ["no quorum vote for P2"])
     assert not any(ValueKind.VOTE in node.set_values for node in found.design.nodes)
 
 

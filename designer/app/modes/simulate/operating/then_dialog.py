@@ -1,4 +1,4 @@
-"""The dialog of "Then…": every action of a state in one list, with a search field."""
+"""The dialog of "Add an action…": every action of a state in one list, with a search field."""
 
 from itertools import islice
 

@@ -36,7 +36,7 @@ class SavedScenarios(QWidget):
         self._removed: list[Scenario] = []
         self.tick = QCheckBox(context.text(msg("Show in document and slides")))
         self.tick.clicked.connect(self._set_tick)
-        self.all_variants = link_button(context, msg("Play in all variants"))
+        self.all_variants = link_button(context, msg("Simulate in all variants"))
         self.save = push_button(context, msg_in("action", "Save"), self._save)
         self.start_again = push_button(context, msg("Start again"), tip=msg("Begin an empty scenario"))
         self.more = icon_button(context, "dots", msg("More for this scenario"))

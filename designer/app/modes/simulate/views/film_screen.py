@@ -34,7 +34,7 @@ _MOST_CLOSING_LINES = 10
 _DETAIL_LINES = 2
 _MARGINS = (PADDING + 4, 7, PADDING, 4)
 _LEAST_TEXT_WIDTH = 120
-_WHOLE_DESIGN, _CLOSE_UP = msg("Whole design"), msg("Back to the close-up")
+_WHOLE_DESIGN, _CLOSE_UP = msg("Show the whole design"), msg("Back to the close-up")
 
 
 class NamedClock(QWidget):
