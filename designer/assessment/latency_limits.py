@@ -149,9 +149,11 @@ def _product_limits(design: Design) -> Iterator[LatencyLimit]:
         rtt, name = milliseconds_text(limit.value), replication_label(product, lun.mode)
         is_assumed = limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}
         if not is_assumed:
-            text = msg("At most {rtt} for replication, the limit of {product}.", rtt=rtt, product=name)
+            text = msg("{product} allows a latency of at most {rtt} for replication.", rtt=rtt, product=name)
         else:
-            text = msg("At most {rtt} for replication, the assumed limit of {product}.", rtt=rtt, product=name)
+            text = msg(
+                "We assume that {product} allows a latency of at most {rtt} for replication.", rtt=rtt, product=name
+            )
         yield LatencyLimit(limit.value, text, is_assumed)
 
 

@@ -25,7 +25,9 @@ _ONLY_IN_RACE = SiteText(
     msg("This happens only if the wrong site wins the race for the witness."),
     msg("This happens only if the wrong rack wins the race for the witness."),
 )
-_WORSE_IN_RACE = msg("That is the worse case; the result depends on which side wins the race for the witness.")
+_WORSE_IN_RACE = msg(
+    "The result depends on which side reaches the witness first, and this is the worse of the two outcomes."
+)
 
 
 def line_explanation(design: Design, failure: FailureClass, line: TierLine) -> Message:
@@ -67,7 +69,9 @@ def second_failure_explanation(design: Design, failure: FailureClass, effect: Ef
     return sentences(
         None if cause is None else failure_words_of(design).mechanisms[cause],
         _stay_off(design, effect.protected_off_count),
-        msg_n("{n} more relies on backup.", "{n} more rely on backup.", on_backup) if on_backup else None,
+        msg_n("Another {n} VM has only a backup.", "Another {n} VMs have only a backup.", on_backup)
+        if on_backup
+        else None,
         msg("An administrator restarts the others.") if effect.waiting_count else None,
     )
 
@@ -88,7 +92,7 @@ def _what_happens_to_vms(design: Design, failure: FailureClass) -> Message:
         return _harm(design, failure)
     if effect.stopped_count:
         is_exposed = effect.needs_resync and effect.on_site_count
-        exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
+        exposure = msg("Their replicas fall behind until they are resynchronized.") if is_exposed else None
         return sentences(*_recoveries(design, effect), exposure, lone_replicators_text(design, worst.effects))
     running = msg("The VMs keep running.")
     if worst.io_pause_s:
@@ -124,7 +128,7 @@ def _harm(design: Design, failure: FailureClass) -> Message:
         causes.append(Cause.SPLIT_BRAIN)
     cause_texts = [mechanisms[cause] for cause in causes]
     if causes == [Cause.SUSPENDED] and effect.data_loss is DataLoss.SECONDS:
-        cause_texts.append(msg("Forcing them online discards the last writes at the other site."))
+        cause_texts.append(msg("If the volumes are forced online, the last writes made at the other site are lost."))
 
     if effect.loses_quorum and is_some_off:  # the cause is that of the VMs which stay off
         stop = sentence_of(stop_text(design, effect.interrupted_count))

@@ -47,7 +47,7 @@ def site_switch(design: Design) -> SiteSwitch | None:
         return None if design.is_single_site else _live_switch(design)
     stages = planned_failovers(clusters_of(design)).values()
     if clusters_of(design).replicated and not clusters_of(design).recovered:
-        return SiteSwitch(False, None, msg("VMs that are restored from backup are not moved."))
+        return SiteSwitch(False, None, msg("VMs that have only a backup and no replica are not moved."))
     if not stages:
         return SiteSwitch(False, None, msg("No replica is kept current, so a planned failover is impossible."))
     longest_us, total_us = max(stage.downtime_us for stage in stages), max(stage.end_us for stage in stages)
@@ -59,7 +59,10 @@ def site_switch(design: Design) -> SiteSwitch | None:
             time=duration_text(longest_us),
             total=duration_text(total_us),
         ),
-        msg("A VM that depends on static DNS records or firewall rules is unreachable until the end.")
+        msg(
+            "If static DNS records or firewall rules are updated last, a VM that depends on them is unreachable until "
+            "then."
+        )
         if design.replica.changes_addresses
         else None,
     )

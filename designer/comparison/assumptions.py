@@ -159,7 +159,7 @@ def _third_site(designs: Sequence[Design]) -> Assumption | None:
     if not stretched or all(_is_confirmed(design, facts.THIRD_SITE) for design in stretched):
         return None
     if uses_third_site(stretched):
-        available = msg("Yes. Without one, the loss of a site can need an administrator.")
+        available = msg("Yes. Otherwise, failover after a site loss may be manual.")
         return Assumption(facts.THIRD_SITE, title, msg_in("third site", "available"), available, "")
     if any(has_outside_witness(design) or has_unknown_witness(design) for design in stretched):
         return None
@@ -215,7 +215,7 @@ def _of_workload(design: Design) -> Iterator[Assumption]:
         statement = sentences(sentence_of(rate), msg("Replication must carry this."))
         yield Assumption(facts.WRITE_RATE, msg("How much the VMs write"), rate, statement, WRITES)
     if design.cluster.requirements.backup is None and not _is_confirmed(design, facts.NO_BACKUP):
-        statement = msg("Yes, so it is out of scope. Only a backup helps against ransomware.")
+        statement = msg("Yes, so we design none. Only a backup helps against ransomware.")
         yield Assumption(facts.NO_BACKUP, msg("Backup"), msg("not part of this design"), statement, facts.BACKUP.id)
 
 

@@ -148,8 +148,8 @@ def recovery_rights_text(design: Design) -> Message | None:
     if all(standby.vms_on(node.id) for node in standby.nodes):
         return msg("Both sites are licensed.")
     return msg(
-        "Both sites are licensed. Disaster-recovery rights may exempt standby hosts without VMs of their own; a "
-        "licensing partner must confirm this."
+        "The servers at both sites are licensed. Under Microsoft's disaster-recovery rights, standby servers that run "
+        "no VMs of their own may not need a licence. Ask a licensing partner to confirm this."
     )
 
 
@@ -252,7 +252,7 @@ def _count_reason(metric: Metric, servers: int) -> Message:
     of = msg_n("{n} server", "{n} servers", servers)
     match metric:
         case Metric.SERVER:
-            return msg("One per server.")
+            return msg("Each server needs one licence.")
         case Metric.PROCESSOR:
             return msg("One per CPU on {servers}.", servers=of)
         case Metric.PROCESSOR_PAIR:

@@ -188,7 +188,7 @@ def array_parts(design: Design) -> Iterator[BomItem]:
         array = lot.example
         title = array_text(design, array)
         if holds_only_survivors(design, array):
-            title = with_commas(title, msg("for the VMs that must survive"))
+            title = with_commas(title, msg("sized only for the VMs that must survive a site loss"))
         kind = array_kind(array, ordered_gib(design, array))
         if includes_mirroring(design, array.id):
             kind = spelled_kind(kind, MIRRORING)

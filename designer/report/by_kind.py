@@ -94,7 +94,7 @@ class StorageTexts:
     def alert(self, product: StorageProduct) -> Message:
         """Monitoring: the condition to report."""
         return sentences(
-            msg("The copies are not in sync; a site failure would then lose data."),
+            msg("The two copies of the data are out of sync, so a site failure would lose data."),
             None if product.resumes else msg("After a link failure, check that replication has been resumed."),
         )
 

@@ -37,7 +37,7 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     """Say what the client needs besides the cluster's parts."""
     needs = further_needs(design)
     if has_own_items(cost):
-        return msg("Of the following, whatever has no line in the bill is extra: {items}.", items=needs)
+        return msg("These items cost extra unless the bill of materials lists them: {items}.", items=needs)
     return msg("The bill leaves out {items}.", items=needs)
 
 

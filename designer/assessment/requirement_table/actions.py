@@ -107,4 +107,4 @@ def lock_first_backup(time: Message) -> Message:
 
 def change_design(changes: tuple[Message, ...]) -> Message:
     """The ``changes`` have been tried, and the design then meets every target."""
-    return msg("Have the design changed: {changes}", changes=changes)
+    return msg("Ask us for these design changes: {changes}", changes=changes)

@@ -55,8 +55,8 @@ _NEED_NO_PURCHASE = (
 )
 """The rules whose remedy is a setting or a task."""
 _TITLES = {
-    "CL19": msg("Name services depend on the cluster"),
-    "CL26": msg("The VMs of one service fail together"),
+    "CL19": msg("Active Directory or DNS depends on the cluster"),
+    "CL26": msg("Redundant VMs can fail together"),
 }
 """Plainer titles than those of the rules."""
 _SINGLE_LINK_RULE = "QU14"

@@ -80,7 +80,7 @@ def _cause(today: Design, key: str, rooms: list[Headroom], findings: tuple[Findi
     if len(sites) == 1 and not today.is_single_site:
         title = msg("Too little memory at {site}", site=today.name_of(sites.pop()))
     balance = msg(
-        "Without {site}, {available} remain for VMs that need {wanted}.",
+        "If {site} is lost, the remaining servers have {available} of memory for VMs that need {wanted}.",
         site=today.name_of(worst.lost),
         available=memory_text(worst.pool.available_mib),
         wanted=memory_text(worst.pool.wanted_mib),

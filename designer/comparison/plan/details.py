@@ -118,7 +118,7 @@ def _moves(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
         yield msg("The disks of {names} go to {volumes}", names=names, volumes=names_of(after, lun_ids))
     to_other_node = [vm for vm in vms if vm.node != before.vm(vm.id).node]
     for node_id, alike in group_by(to_other_node, lambda vm: vm.node).items():
-        yield msg("To {node}: {names}", node=after.name_of(node_id), names=names_of(after, [vm.id for vm in alike]))
+        yield msg("Move {names} to {node}", node=after.name_of(node_id), names=names_of(after, [vm.id for vm in alike]))
 
 
 def _owner_changes(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:

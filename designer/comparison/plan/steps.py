@@ -39,7 +39,7 @@ class StepGroup(StrEnum):
 _GROUP_TITLES = {
     StepGroup.NOW: msg("Now, with the equipment that you have"),
     StepGroup.AFTER_DELIVERY: msg("After delivery"),
-    StepGroup.PROOF: msg("The proof"),
+    StepGroup.PROOF: msg("Final test"),
 }
 
 

@@ -51,7 +51,10 @@ _CHECK_AND_WAY_BACK = {
     Work.ORDER: (msg("Everything has arrived."), msg("Return it, if the supplier's terms allow that.")),
     Work.NEW_SITE: (msg("The site has space, power and cooling."), msg("Nothing depends on it yet.")),
     Work.ARCHITECTURE: (_SERVERS_UP, _OLD_VALUES),
-    Work.WITNESS: (_WITNESS_ONLINE, msg("Set the earlier witness again. Keep it until the failover test has passed.")),
+    Work.WITNESS: (
+        _WITNESS_ONLINE,
+        msg("Switch back to the old witness. Do not delete the old witness before the failover test has passed."),
+    ),
     Work.MEDIATOR: (msg("Both arrays show the planned mediator."), _OLD_VALUES),
     Work.GIVE_VOTES: (_VOTES, msg("Remove the vote again.")),
     Work.TAKE_VOTES: (_VOTES, msg("Give the vote back.")),
@@ -125,7 +128,7 @@ _SUBJECTS = {
     **dict.fromkeys((Work.STOP_MIRROR, Work.REPLICATION, Work.ASYNCHRONOUS, Work.SAN_PROTOCOL), _STORAGE),
     Work.WITNESS: msg("a change of the witness"),
     Work.MEDIATOR: msg("a change of the mediator"),
-    Work.MIRROR: msg("a second copy of data that has none"),
+    Work.MIRROR: msg("replication of the data that is not yet replicated"),
     Work.SYNCHRONOUS: msg("synchronous replication"),
 }
 _UPGRADES: dict[str, Message] = {

@@ -59,11 +59,11 @@ def _budget_table(budget: StatedCost) -> Table:
 def _parts_text(budget: StatedCost) -> Message:
     purchase, yearly = budget.purchase.text(budget.currency), budget.yearly.text(budget.currency)
     if not budget.yearly.estimated:
-        return msg("The budget allows {purchase} for the purchase.", purchase=purchase)
+        return msg("The purchase is estimated at {purchase}.", purchase=purchase)
     if not budget.purchase.estimated:
-        return msg("The budget allows {yearly} a year for running costs.", yearly=yearly)
+        return msg("Running costs are estimated at {yearly} a year.", yearly=yearly)
     return msg(
-        "The budget allows {purchase} for the purchase, and {yearly} a year for running costs.",
+        "The purchase is estimated at {purchase}, and running costs at {yearly} a year.",
         purchase=purchase,
         yearly=yearly,
     )

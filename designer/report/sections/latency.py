@@ -34,7 +34,7 @@ def stretched_latency(design: Design) -> Iterator[Message]:
 def standby_latency(design: Design) -> Iterator[Message]:
     """The same between two clusters, where nothing waits for the link."""
     if links := _ordered_links(design):
-        yield msg("Replication is asynchronous, so the design sets no limit.")
+        yield msg("Replication is asynchronous, so the design sets no limit on latency.")
         yield from _expected(design, links)
 
 

@@ -76,8 +76,11 @@ def _cautions(design: Design) -> list[Message]:
     cautions = []
     if clusters_of(design).settings.changes_addresses:
         cautions.append(
-            msg("A VM that depends on static DNS records or firewall rules is unreachable until all VMs have moved.")
+            msg(
+                "We assume that static DNS records and firewall rules get the new IP addresses only after all VMs "
+                "have moved. A VM that depends on them is unreachable until then."
+            )
         )
     if backup_names(design, design.vms):
-        cautions.append(msg("VMs that are restored from backup are not moved."))
+        cautions.append(msg("VMs that have only a backup and no replica are not moved."))
     return cautions

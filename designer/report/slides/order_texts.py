@@ -61,7 +61,7 @@ def equipment_texts(chosen: Assessment) -> Iterator[Message]:
 
 def left_out_texts(chosen: Assessment) -> tuple[Message, ...]:
     if bill_has_own_items(chosen):
-        left_out = msg("Items outside the bill are extra.")
+        left_out = msg("The price covers only the bill of materials.")
     else:
         items = main_needs(chosen.design)
         left_out = msg("The price leaves out {items}, among other things.", items=items)

@@ -46,7 +46,7 @@ class InTurn:
     pace = msg("The VMs go one after another.")
     shutdown = msg("Each VM shuts down in turn")
     sending = msg("Its last changes are sent")
-    whole_switch = msg("The whole switch, one VM after another")
+    whole_switch = msg("Total time to move the VMs, one after another")
 
     def booting(self, _clusters: Clusters) -> Message:
         return msg("The VMs are failed over one after another, in order of priority.")

@@ -286,5 +286,5 @@ def test_nothing_in_the_summary_rests_on_bandwidth_that_cannot_be_had(form):
 
     assert ("Failover cannot work" if design.replica is None else "longer at peak times") in text
     assert "No data lost" not in text
-    assert "of data can be lost" not in text
+    assert "of data at risk" not in text
     assert ("of downtime" in text) == (design.replica is not None)

@@ -85,8 +85,8 @@ def _cables_text(design: Design, *, in_detail: bool) -> Message | None:
         return None
     counted = msg("The design needs these cables: {cables}.", cables=with_semicolons(*lots))
     extra = msg(
-        "They are extra unless the bill has a line for them, and so are transceivers, patch panels, boot drives and "
-        "out-of-band management."
+        "Cables, transceivers, patch panels, boot drives and out-of-band management cost extra unless the bill of "
+        "materials lists them."
     )
     return sentences(counted if in_detail else None, extra)
 

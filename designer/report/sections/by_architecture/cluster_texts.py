@@ -96,7 +96,9 @@ def controllers_of(design: Design) -> list[str]:
 
 def controller_sentences(design: Design) -> Iterator[Message]:
     if controllers := controllers_of(design):
-        yield msg("Domain controllers on these servers: {vms}.", vms=named(design, controllers))
+        yield msg(
+            "These domain controllers run as VMs on the servers of this design: {vms}.", vms=named(design, controllers)
+        )
 
 
 def name_services_need(design: Design, need: Message) -> tuple[Message, Message]:

@@ -47,10 +47,10 @@ class HyperVReplicaWriter(TwoClustersWriter):
 
     def replication_settings(self, design: Design) -> tuple[Block, ...]:
         crash = msg(
-            "Its VMs are unprotected until they have been resynchronized, which by default waits for an off-peak "
-            "window."
+            "The VMs of that server are not replicated until their replicas have been resynchronized. By default, "
+            "resynchronization waits for off-peak hours."
         )
-        own = ((msg("After a host crashes"), sentences(crash, *citations(("S274",)))),)
+        own = ((msg("After a server crashes"), sentences(crash, *citations(("S274",)))),)
         return (replication_table(design, _history(design), own),)
 
     def setup(self, design: Design) -> Section:

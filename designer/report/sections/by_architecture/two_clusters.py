@@ -107,7 +107,7 @@ class TwoClustersWriter(ArchitectureWriter):
         return standby_latency(design)
 
     def services(self, design: Design) -> Iterator[tuple[Text, Message]]:
-        need = msg("A domain controller and a DNS server that each site reaches when the other is lost.")
+        need = msg("Each site must still reach a domain controller and a DNS server when the other site is lost.")
         if (standby := standby_name_services(design)) is not None:
             need = sentences(msg("The domain, with a controller and DNS that the primary site reaches."), standby)
         if real_clusters(design):

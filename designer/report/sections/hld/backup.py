@@ -122,7 +122,11 @@ def _capacity(plan: BackupPlan) -> Message:
     order = msg("The bill asks for at least {size}.", size=sizes)
     if plan.policy.owned:
         order = msg("Check that the existing backup has this capacity; none is bought.")
-    caveat = msg("Have the vendor confirm a size for this much data.") if load.today_gib > MOST_FITTED_GIB else None
+    caveat = (
+        msg("With this much data, ask the backup vendor to confirm the repository size.")
+        if load.today_gib > MOST_FITTED_GIB
+        else None
+    )
     cloning = msg("This assumes block cloning (ReFS or XFS), which lets full backups share unchanged data.")
     needed = sentences(_needed_space(plan), cloning if plan.policy.block_cloning else None)
     return sentences(needed, order, basis, growth if load.growth_percent else None, caveat)

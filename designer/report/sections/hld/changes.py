@@ -32,7 +32,10 @@ _OPENING = msg(
     "The existing cluster is changed in the following steps, the most urgent first. Each step needs an agreed "
     "maintenance window, and its check must pass before the next begins."
 )
-_NO_OUTAGE = msg("In this order, the cluster keeps its quorum and has room for its VMs until the failover test.")
+_NO_OUTAGE = msg(
+    "If you follow this order, the cluster keeps its quorum and has room for its VMs in every step before the final "
+    "failover test."
+)
 _OLD_RENT = msg(
     "A circuit that replaces another is counted at its full price; the rent that you save on the old one is not "
     "deducted."

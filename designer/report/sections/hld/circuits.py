@@ -97,7 +97,7 @@ def diversity_text(design: Design, orders: Sequence[CircuitOrder]) -> Message | 
     has_more_than_routes = sum(order.count for order in orders if order.link in between) > len(routes)
     if len(routes) > 1 and has_more_than_routes:
         return msg(
-            "The circuits of each kind must be spread over diverse paths, with no shared duct, carrier "
+            "Circuits that serve the same purpose must be spread over diverse paths, with no shared duct, carrier "
             "equipment or power."
         )
     if len(routes) > 1 or has_own_paths:

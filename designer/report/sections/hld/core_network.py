@@ -46,7 +46,9 @@ class Prerequisites(Struct, frozen=True):
 
 def prerequisites_table(needs: Prerequisites, *, may_be_billed: bool) -> Table:
     """Set ``may_be_billed`` unless the bill is known to have none of the architect's own items."""
-    provided_title = msg("You provide what the bill does not list") if may_be_billed else msg("You provide")
+    provided_title = (
+        msg("You provide these, unless the bill of materials lists them") if may_be_billed else msg("You provide")
+    )
     rows: list[Row] = []
     for title, topics in ((msg("Requirements for suppliers"), needs.billed), (provided_title, needs.provided)):
         if topics:

@@ -117,7 +117,7 @@ def _reason_against(rival: Alternative) -> Message:
     if rival.rejection is Rejection.COST:
         return msg("It costs less, by our estimate.") if rival.extra_percent else msg("It costs no more.")
     reasons: dict[Rejection | None, Message] = {
-        Rejection.WORSE_OUTCOME: msg("It fares better in failures."),
+        Rejection.WORSE_OUTCOME: msg("The chosen design copes better with failures."),
         Rejection.MORE_SERVERS: msg("It needs fewer servers."),
         Rejection.VENDOR_SUPPORT: msg("It needs no special support from the server vendor."),
         Rejection.BANDWIDTH: msg("Replication must fit into the available bandwidth."),
@@ -242,7 +242,7 @@ def _witness_need(chosen: Assessment) -> Message | None:
         return None
     need = SiteText(
         msg("The remaining site needs its vote to carry on without an administrator."),
-        msg("The remaining rack needs its vote to carry on without an administrator."),
+        msg("If one rack is lost, the other needs the witness's vote to carry on without an administrator."),
     )
     return worded_for(need, chosen.design)
 

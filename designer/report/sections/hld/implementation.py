@@ -152,7 +152,7 @@ def _copy_rate(design: Design) -> Message:
 
 
 def _way_back(design: Design) -> Message:
-    reused = msg("An original on reused equipment is erased when that equipment is reinstalled, so back it up first.")
+    reused = msg("Reinstalling reused equipment erases the original VMs on it, so back up those VMs first.")
     return sentences(
         msg(
             "The original VMs are turned off and kept until the hand-over. If a batch fails, its originals are "

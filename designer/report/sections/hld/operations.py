@@ -122,10 +122,12 @@ def _need_for_backup(design: Design) -> tuple[Message, ...]:
 def _backup_in_bill(design: Design, prices: PriceList) -> Message:
     cost = billed_costs(design, prices)
     if items := tuple(msg("“{title}”", title=name) for name in backup_item_names(design, cost)):
-        return msg("For backup, the bill has {items}.", items=items)
+        return msg("For backup, the bill of materials lists {items}.", items=items)
     if has_own_items(cost):
         return msg("Backup needs software, storage, and an off-site or immutable copy.")
-    return msg("Backup software and storage, including any off-site or immutable copy, are not in the bill.")
+    return msg(
+        "Backup software and storage, including any off-site or immutable copy, are not in the bill of materials."
+    )
 
 
 def _migration_exposure(design: Design) -> Message:

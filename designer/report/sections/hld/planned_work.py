@@ -35,6 +35,10 @@ def _patching_text(variant: Assessment, table: RequirementTable) -> Message | No
             "The servers are patched one at a time. The VMs of each first move to other servers while they run, and "
             "return after its restart."
         )
-    waiting = msg("The next server must wait until the storage pool has caught up.") if variant.design.pools else None
+    waiting = (
+        msg("The storage pool must finish resynchronizing before the next server is patched.")
+        if variant.design.pools
+        else None
+    )
     result = msg("While a server is patched, {result}.", result=row.whole_result)
     return sentences(explanation, waiting if explanation else None, result)

@@ -37,7 +37,11 @@ def beyond_steady_traffic(design: Design, need: RouteNeed) -> Iterator[Traffic]:
 
     reserve_mbit = max(need.array_lost_mbit, need.vendor_mbit) - need.traffic_mbit - migration_mbit
     if reserve_mbit > 0 and need.vendor_mbit > need.array_lost_mbit:
-        yield msg("Reserve"), msg("up to what Microsoft asks of Azure Local between two racks"), reserve_mbit
+        yield (
+            msg("Reserve"),
+            msg("added to reach Microsoft's minimum between two racks (published for Azure Local)"),
+            reserve_mbit,
+        )
     elif reserve_mbit > 0:
         yield msg("Reserve"), msg("for the servers' I/O after an array failure"), reserve_mbit
 
@@ -47,4 +51,4 @@ def _least_rate_basis(need: RouteNeed) -> Message:
         return msg("the rest of the link that {vm} needs to move with a short pause", vm=need.busy_vm)
     if need.slow_node is not None:
         return msg("draining {node} in time for maintenance", node=need.slow_node)
-    return msg("the rest of the slowest link that suits live migration")
+    return msg("the minimum link speed for live migration, minus the traffic above")

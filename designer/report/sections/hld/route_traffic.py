@@ -124,7 +124,8 @@ def _on_route(assessment: Assessment, need: RouteNeed) -> Iterator[Traffic]:
 def _on_wan(design: Design) -> Iterator[Traffic]:
     writes = replica_writes(design)
     basis = msg(
-        "an estimated {rate} of writes in the busiest hour, with margins", rate=throughput_text(writes.peak_mib_s)
+        "an estimated {rate} of writes in the busiest hour, plus safety margins",
+        rate=throughput_text(writes.peak_mib_s),
     )
     yield msg("Replication"), _assumed(basis) if writes.is_assumed else basis, replica_load(design).needed_mbit
     yield _backup(inter_site_backup_mbit(design))

@@ -75,7 +75,7 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     node_failures = survivors_after(design, FailureKind.NODE)
     one_node = msg("After a server failure")
     if on_site_headrooms(design):
-        at_site = SiteText(msg("After a server failure, at its site"), msg("After a server failure, in its rack"))
+        at_site = SiteText(msg("After a server failure, at its site"), msg("In a rack that loses a server"))
         one_node = at_site.in_document(design)
     whole = SiteText(msg("After a site failure"), msg("After a rack failure")).in_document(design)
     whole = msg("Standby, after failover") if replicated_vms(design) else whole
@@ -94,7 +94,7 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
 def _case_with_freed_vms(design: Design) -> Iterator[tuple[Message, Pool]]:
     """Yield the worst case once all VMs can fail over, if some cannot. The other cases do not count those VMs."""
     if room := worst_headroom_with_freed_vms(design):
-        yield msg("Without {site}, once all VMs can fail over", site=design.name_of(room.lost)), room.pool
+        yield msg("After losing {site}, if all VMs could fail over", site=design.name_of(room.lost)), room.pool
 
 
 def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:

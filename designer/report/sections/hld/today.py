@@ -47,8 +47,8 @@ def _note(causes: Sequence[ReviewCause], *, with_costs: bool) -> Message | str:
     if with_costs and any(isinstance(cause.cost, Purchase) for cause in causes):
         notes.append(
             msg(
-                "Each cost is for that remedy alone, without labour, and is no quotation. One purchase can make "
-                "another smaller."
+                "Each cost is an estimate for that remedy alone, without labour, and is not a quotation. If you "
+                "combine remedies, you may need to buy less."
             )
         )
     return sentences(*notes) if notes else ""

@@ -45,7 +45,7 @@ def _totals_text(vms: Sequence[VirtualMachine], tiers: Sequence[TierGroup]) -> M
     )
     used_mib = sum(vm.memory.used_mib for vm in vms)
     is_dynamic = used_mib != sum(vm.memory.startup_mib for vm in vms)
-    used = msg("In operation, Dynamic Memory changes that to {memory}.", memory=memory_text(used_mib))
+    used = msg("With Dynamic Memory, they use {memory} once they are running.", memory=memory_text(used_mib))
     only_tier = msg("The tier is {tier}.", tier=tiers[0].title) if len(tiers) == 1 else None
     if len(vms) == 1:
         return sentences(count, only_tier)

@@ -62,7 +62,10 @@ def history_text(design: Design, kept: Callable[[int], Message]) -> Message:
         )
     if hours := max(counts):
         return kept(hours)
-    return msg("The latest point only, so damage in a guest reaches the replica within an interval.")
+    return msg(
+        "Only the latest recovery point is kept. If data in a VM is corrupted, the next replication corrupts the "
+        "replica too."
+    )
 
 
 def change_rate_text(design: Design) -> Message:
@@ -75,7 +78,10 @@ def change_rate_text(design: Design) -> Message:
 
 def addresses_text(design: Design) -> Message:
     if clusters_of(design).settings.changes_addresses:
-        return msg("The VMs get other IP addresses at failover. DNS, firewall rules and load balancers must follow.")
+        return msg(
+            "The VMs get different IP addresses at failover. DNS, firewall rules and load balancers must then be "
+            "updated."
+        )
     if not clusters_of(design).moves_subnet:
         return msg("The VMs keep their IP addresses, in a subnet that spans both sites.")
     return msg("The VMs keep their IP addresses, so the network team must move their subnet to the standby site.")
@@ -92,11 +98,14 @@ def _topics(design: Design, history: Message, own: Iterable[Topic]) -> Iterator[
         total=len(design.vms),
         size=msg("{value}\u00a0GiB", value=Decimal(load.data_gb / GB_PER_GIB, 0)),
     )
-    restored = msg("After a site loss, these must be restored from a backup: {vms}.", vms=named(design, bare))
+    restored = msg(
+        "The following VMs are not replicated, and must be restored from a backup if their site is lost: {vms}.",
+        vms=named(design, bare),
+    )
     yield msg("VMs replicated"), sentences(count, services_text(design), restored if bare else None)
     yield msg("Interval"), _interval_text(vms_by_interval(design))
     yield msg("History"), history
-    yield msg("Writes of these VMs"), change_rate_text(design)
+    yield msg("Write rate to replicate"), change_rate_text(design)
     yield from own
     yield msg("VM addresses"), addresses_text(design)
 

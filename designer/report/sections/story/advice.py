@@ -37,7 +37,7 @@ def _todays_site_loss(today: Assessment) -> Message | None:
     row = judged_table(today).overall(RowId.SITE)
     if row is None or row.status is not Status.MISSED:
         return None
-    return msg("Today, if a site is lost: {result}.", result=row.whole_result)
+    return msg("If a site is lost today, {result}.", result=row.whole_result)
 
 
 def _gains(today: Assessment, planned: RequirementTable) -> Message | None:
@@ -47,8 +47,8 @@ def _gains(today: Assessment, planned: RequirementTable) -> Message | None:
     if not met:
         return None
     return msg_n(
-        "The cluster then meets a requirement that is missed today: {subjects}.",
-        "The cluster then meets requirements that are missed today: {subjects}.",
+        "Afterwards, the cluster passes the check {subjects}, which it fails today.",
+        "Afterwards, the cluster passes the checks {subjects}, which it fails today.",
         len(met),
         subjects=tuple(msg("“{title}”", title=row.subject) for row in met),
     )

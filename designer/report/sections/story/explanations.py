@@ -109,7 +109,8 @@ _ADDRESSES = {
         "the standby site."
     ),
     Addresses.CHANGED: msg(
-        "The VMs need other IP addresses there, so users can reconnect once DNS and the firewall rules have followed."
+        "The VMs need different IP addresses there, so users can reconnect only after DNS and the firewall rules have "
+        "been updated."
     ),
 }
 

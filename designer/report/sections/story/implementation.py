@@ -62,7 +62,7 @@ def _order(design: Design) -> ImplementationPhase:
     if fitting and not is_wrong_enabler_accepted(design):
         work.append(msg("You ask the vendor to confirm {product}.", product=fitting))
     if reuses_equipment(design):
-        work.append(msg("You also make room on the equipment that will be reused."))
+        work.append(msg("You also move VMs off any server or volume that will be reinstalled."))
         exit_criteria.append(msg("No production VM depends on a server or volume that will be reinstalled."))
     return ImplementationPhase(msg_in("phase", "Order"), _CLIENT, sentences(*work), sentences(*exit_criteria))
 

@@ -41,8 +41,8 @@ _OF_DOWNTIME: dict[RowId, Message | SiteText] = {
     RowId.SERVER: msg("of downtime if a server fails"),
 }
 _OF_DATA: dict[RowId, Message | SiteText] = {
-    RowId.SITE: SiteText(msg("of data can be lost with a site"), msg("of data can be lost with a rack")),
-    RowId.SERVER: msg("of data can be lost with a server"),
+    RowId.SITE: SiteText(msg("of data at risk if a site is lost"), msg("of data at risk if a rack is lost")),
+    RowId.SERVER: msg("of data at risk if a server fails"),
 }
 
 
@@ -125,7 +125,7 @@ def scope_text(chosen: Assessment, *, with_means: bool = True) -> Message | None
     texts: list[Message | None] = []
     if figures.recovery is not None:
         if figures.tiers:
-            texts.append(msg("The figures are for {tiers}.", tiers=tuple(map(tier_text, figures.tiers))))
+            texts.append(msg("These figures apply to the {tiers} VMs.", tiers=tuple(map(tier_text, figures.tiers))))
         # A card that gives a time names the storage itself.
         is_untimed_storage_loss = figures.is_of_storage and figures.recovery.time_s == inf
         texts += [

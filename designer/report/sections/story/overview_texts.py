@@ -113,7 +113,7 @@ def _data_text(design: Design) -> Message | None:
         return None
     if copying is not Copying.SYNCHRONOUS:
         if has_uncopied_vms(design):
-            return msg("What the protected VMs write is copied to the other site shortly afterwards.")
+            return msg("The data of the protected VMs is copied to the other site with a short delay.")
         return msg("What the VMs write is copied to the other site shortly afterwards.")
     if has_uncopied_vms(design):
         return msg("Everything that the protected VMs write is stored at both sites.")

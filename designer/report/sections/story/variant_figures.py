@@ -62,5 +62,5 @@ def price_caveats(chosen: Assessment, price: StatedCost) -> tuple[Message, ...]:
 
 def _extras_note(chosen: Assessment) -> Message:
     if bill_has_own_items(chosen):
-        return msg("Items outside the bill are extra.")
+        return msg("The price covers only the bill of materials.")
     return msg("Items such as {item} are extra.", item=main_needs(chosen.design))

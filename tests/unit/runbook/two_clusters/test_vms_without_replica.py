@@ -37,7 +37,7 @@ def test_the_limits_are_those_of_the_replicated_vms() -> None:
 
 def test_a_standby_host_with_a_vm_is_not_offered_recovery_rights() -> None:
     assert str(recovery_rights_text(with_controllers())) == "Both sites are licensed."
-    assert "may exempt" in str(recovery_rights_text(replicated(1, 1, vms=4)))
+    assert "may not need a licence" in str(recovery_rights_text(replicated(1, 1, vms=4)))
 
 
 def test_a_controller_at_the_standby_is_not_asked_for() -> None:

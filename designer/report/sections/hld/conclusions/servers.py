@@ -23,8 +23,8 @@ def servers_conclusion(assessment: Assessment) -> Message:
         "besides their own. The servers are therefore checked against the worst failure, and not against a normal day."
     )
     if hardest.lost in design.node_ids:
-        return sentences(reserve, msg("For their memory, that is the failure of one server."))
+        return sentences(reserve, msg("Memory is tightest after the failure of one server."))
     site_loss = SiteText(
-        msg("For their memory, that is the loss of a site."), msg("For their memory, that is the loss of a rack.")
+        msg("For their memory, that is the loss of a site."), msg("Memory is tightest after the loss of a rack.")
     )
     return sentences(reserve, site_loss.in_document(design))

@@ -25,16 +25,16 @@ _PRINCIPLES: dict[type[StorageKind] | None, Message] = {
     StorageReplica: _SENT_BY_SERVERS,
     StretchedPools: _SENT_BY_SERVERS,
     ActiveActive: msg(
-        "Both arrays present each volume as the same disk, so a VM changes site without a switch of its storage. If "
-        "the arrays lose contact, at most one goes on serving each volume."
+        "Both arrays present each volume as the same disk, so a VM can move to the other site without a storage "
+        "failover. If the arrays lose contact, each volume stays online on at most one of them."
     ),
     ClusterEnabler: msg(
-        "Each volume is writable on one array at a time. Before a VM starts at the other site, the Cluster Enabler has "
-        "the two arrays swap these roles."
+        "Each volume is writable on one array at a time. Before a VM starts at the other site, the Cluster Enabler "
+        "software makes the copy there writable and reverses the replication."
     ),
     CampusPool: msg(
-        "Every server can use every volume, so a VM changes rack without a switch of its storage. The copies take at "
-        "least half of the drives' capacity."
+        "Every server can use every volume, so a VM can move to the other rack without a storage failover. The copies "
+        "take at least half of the drives' capacity."
     ),
 }
 

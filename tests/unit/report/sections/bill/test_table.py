@@ -90,7 +90,7 @@ def test_beside_the_architects_items_the_bill_neither_repeats_cables_nor_denies_
 
     assert not any("Cable" in row[0] for row in printed(Project(designs=(design,), prices=own), in_detail=True))
     assert f"{count} × {medium.removeprefix('Cable: ')}" in note
-    assert "unless the bill has a line for them, and so are transceivers" in note
+    assert "out-of-band management cost extra unless the bill of materials lists them" in note
 
 
 def test_without_a_list_or_prices_the_bill_has_only_quantities():

@@ -109,7 +109,7 @@ def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
     assert "an administrator starts the copies" in opening
     # 30 min to decide, 4 × 10 s to fail over, 1 min to boot and 5 min for the addresses
     assert "37 min" in opening
-    assert re.search(r"5(\.\d)? min\sof data can be lost", opening)
+    assert re.search(r"5(\.\d)? min\sof data at risk", opening)
 
 
 @pytest.mark.every_case
@@ -129,7 +129,7 @@ def test_the_link_follows_from_the_disks_and_the_change_rate():
 @pytest.mark.every_case
 @pytest.mark.parametrize("profile", [Profile.HLD, Profile.LLD])
 def test_a_licensing_partner_must_confirm(profile):
-    assert "licensing partner must confirm" in chapter("3+2", profile, Chapter.MATERIALS)
+    assert "licensing partner to confirm" in chapter("3+2", profile, Chapter.MATERIALS)
 
 
 @pytest.mark.every_case

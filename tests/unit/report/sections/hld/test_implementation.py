@@ -171,7 +171,7 @@ def test_owned_servers_and_a_missing_inventory_are_said() -> None:
     design = single_site(vms=2)
 
     assert "reused" not in text_of(design)
-    assert "An original on reused equipment" in text_of(changed_all(design, "nodes", owned=True))
+    assert "Reinstalling reused equipment erases" in text_of(changed_all(design, "nodes", owned=True))
 
 
 def test_an_order_that_was_stored_without_the_chapter_gains_it_before_the_bill() -> None:

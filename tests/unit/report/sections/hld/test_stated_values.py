@@ -82,7 +82,7 @@ def test_the_bill_leaves_out_what_has_no_price():
     assert left_out(SMALL)[:3] == ["backup", "the migration of the VMs", "installation services"]
     assert "FCIP gateways" not in left_out(changed_all(SMALL, "replication_links", protocol=LinkProtocol.FCIP))
     assert "immutable copy, are not in the bill" in plain(backup_section(SMALL).blocks[0].text)
-    assert "the bill has “Veeam”" in plain(backup_section(SMALL.evolve(boxes=(box,))).blocks[0].text)
+    assert "the bill of materials lists “Veeam”" in plain(backup_section(SMALL.evolve(boxes=(box,))).blocks[0].text)
 
 
 @pytest.mark.parametrize("needs", [further_needs, main_needs])
@@ -100,7 +100,7 @@ def test_a_bill_with_own_items_says_what_is_needed_and_not_that_it_is_left_out(n
     chapters = (purchase_section(Assessment(SMALL, prices=prices)), backup_section(SMALL, prices))
     text = " | ".join(map(plain, texts_in(chapters)))
 
-    assert "whatever has no line in the bill is extra: backup, the migration of the VMs" in text
+    assert "unless the bill of materials lists them: backup, the migration of the VMs" in text
     assert not re.search(r"leaves out|[Nn]ot included, |not in the bill|are extra|You provide \|", text)
 
 
