@@ -203,7 +203,12 @@ def _loss_note(design: Design, worst: WorstCase) -> Message | None:
 def _left_out_note(worst: WorstCase, *, is_brief: bool) -> Message | None:
     if worst.most_left_out.left_out_restore:
         recovery = worst.left_out_recovery
-        restored = msg("{count} from backup: {time}", count=recovery.count, time=outage_cell(recovery))
+        restored = msg_n(
+            "restoring {n} VM from backup takes {time}",
+            "restoring {n} VMs from backup takes {time}",
+            recovery.count,
+            time=outage_cell(recovery),
+        )
         waiting = len(worst.most_left_out.left_out) - recovery.count
         as_planned = msg("{count} off as planned", count=waiting) if waiting else None
         return joined(restored if recovery.means is Means.RESTORE else outage_clause(recovery), as_planned)

@@ -74,6 +74,11 @@ def _lines(design: Design, sizes: list[tuple[str, Message, Message, Message]]) -
                 "{what}: the client owns {size}; a new one would have {needed}.", what=what, size=size, needed=needed
             )
         else:
-            line = msg("{what}: set to {size}; automatic would be {needed}.", what=what, size=size, needed=needed)
+            line = msg(
+                "{what} is fixed at {size}. Automatic sizing would choose {needed}.",
+                what=what,
+                size=size,
+                needed=needed,
+            )
         lines.append(line)
     return tuple(lines)

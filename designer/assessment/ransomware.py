@@ -43,8 +43,12 @@ def attack_on(design: Design) -> Attack | None:
         return Attack(recovery, msg("No backup is immutable or offline, so all data can be lost."))
 
     recovery = replace(recovery_by(encryption.restore), time_s=encryption.least_s, certainty=Certainty.LOWER_BOUND)
-    reach = msg_n("{n} day back", "{n} days back", encryption.days_back)
-    survival = msg("A protected backup survives, and reaches {reach}.", reach=reach)
+    reach = msg_n("backups go back {n} day", "backups go back {n} days", encryption.days_back)
+    survival = msg_n(
+        "A protected backup survives, and goes back {n} day.",
+        "A protected backup survives, and goes back {n} days.",
+        encryption.days_back,
+    )
     time = msg("Restoring all VMs takes {time}.", time=outage_cell(recovery)) if recovery.time_s < inf else None
     bound = msg("This is a lower bound, without the clean-up and the search for a clean restore point.")
     if encryption.clean_up_s is not None:

@@ -236,7 +236,7 @@ def _recovery_check(
     return TargetCheck(
         "automatic-recovery" if must_be_automatic else "recovery",
         msg("Automatic recovery") if must_be_automatic else recovery,
-        msg_in("requirement", "required") if targets.is_automatic else msg_in("requirement", "may be manual"),
+        msg_in("requirement", "required") if targets.is_automatic else msg_in("requirement", "manual recovery allowed"),
         result,
         is_met,
         _covered(design, case),

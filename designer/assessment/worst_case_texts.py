@@ -5,7 +5,7 @@ from math import inf
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, single_kind
 from designer.assessment.recovery_texts import loss_note, means_cell, outage_cell
-from designer.base.texts import Message, msg, with_commas
+from designer.base.texts import Message, msg, with_aside, with_commas
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import failure_in_sentence, parse_target
@@ -25,15 +25,17 @@ def lost_site_name(design: Design, site_loss: Effect) -> str:
 
 def worst_event_sentence(name: Message) -> Message:
     """Say that a result describes the failure with this :func:`event_name`."""
-    return msg("Worst case: {event}.", event=name)
+    return msg("The worst case is the loss of {event}.", event=name)
 
 
 def other_failure_note(design: Design, effect: Effect) -> Message:
     """Give the result of a failure that is not the worst, in a clause that names it."""
-    recovery = effect.recovery
-    downtime = outage_cell(recovery) if recovery.time_s < inf else None
+    recovery, event = effect.recovery, event_name(design, effect)
     is_node_elsewhere = effect.changes_site and single_kind(design, effect) is FailureKind.NODE
-    means = None if is_node_elsewhere and recovery.is_automatic else means_cell(recovery)
     place = worded_for(OTHER_SITE, design) if is_node_elsewhere else None
-    result = with_commas(downtime, means, place, loss_note(recovery))
-    return msg("after the failure of {event}: {result}", event=event_name(design, effect), result=result)
+    automatic = None if is_node_elsewhere else msg("automatic recovery")
+    result = with_commas(automatic if recovery.is_automatic else means_cell(recovery), place, loss_note(recovery))
+    if not 0 < recovery.time_s < inf:
+        return msg("losing {event} instead: {result}", event=event, result=result)
+    stop = msg("losing {event} instead stops VMs for {time}", event=event, time=outage_cell(recovery))
+    return with_aside(stop, result)

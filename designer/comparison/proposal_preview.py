@@ -160,7 +160,9 @@ def _candidate(
     cost = None
     if proposed.is_new or variant.design.id != documented.design.id:
         difference = difference_of(variant, documented)
-        cost = msg("Cost against {label}: {difference}", label=documented.design.label, difference=difference.text)
+        cost = msg(
+            "Cost compared with {label}: {difference}", label=documented.design.label, difference=difference.text
+        )
     lost = [] if proposed.replaced is None else lost_prices(before, after, proposed.replaced.id, variant.design.id)
     return Candidate(
         design=proposed.design,

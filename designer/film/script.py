@@ -158,7 +158,7 @@ def script_of(
 def _opening(design: Design, timeline: Timeline) -> Beat:
     """Describe the state before the first step, and the aim of a single migration."""
     title = running_title(design, status_of(design, timeline.start))
-    detail = msg("The starting point: {design}.", design=design.label)
+    detail = msg("This is {design} before anything happens.", design=design.label)
     move = single_move_of_vm(timeline)
     if move is not None and move is timeline.actions[0] and move.refusal is None:
         vm, target = timeline.start.vm(move.action.target), design.node(move.action.to or "")

@@ -75,7 +75,7 @@ def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> Statu
     held = quorum.votes_held - sum(vote for node_id, vote in quorum.votes if node_id in gone)
     # A node that is shut down or started cleanly puts nothing in doubt, as long as a majority is there.
     if (gone or not quorum.settled) and (held < quorum.need or FailedParts(design, state).has_any):
-        return StatusRow(_QUORUM, msg_in("quorum", "undecided"), Role.PENDING)
+        return StatusRow(_QUORUM, msg_in("quorum", "not yet decided"), Role.PENDING)
     if quorum.forced_by is not None:
         return StatusRow(_QUORUM, msg_in("quorum", "forced"), Role.PENDING)
     votes = msg_n("{held} of {n} vote", "{held} of {n} votes", quorum.total, held=held)

@@ -159,7 +159,9 @@ class ChangingMinds(RuleBasedStateMachine):
         self.notices.clear()
         self.controller.break_merging()
         self.controller.attempt(command)
-        for offer in [notice for notice in self.notices if alone and str(notice.action_text) == "Only in this variant"]:
+        for offer in [
+            notice for notice in self.notices if alone and str(notice.action_text) == "Change only this variant"
+        ]:
             offer.action()
         if self.controller.project is not before:
             self.past.append((before, deepcopy(self.facts), deepcopy(self.choices)))

@@ -67,10 +67,10 @@ def test_one_notice_reports_the_sizes_and_keeps_them_in_the_same_step(controller
     controller.run(SetFact(controller.design_id, "growth", 100))
     (notice,) = notices
     assert "N2: Memory per server 512\u00a0GiB → 1,024\u00a0GiB" in str(notice.message)
-    assert "Sizes also changed in N3. In N2, the quotation no longer applies to the changed servers." in str(
+    assert "Hardware was also resized in N3. In N2, the quotation no longer applies to the changed servers." in str(
         notice.message
     )
-    assert (str(notice.action_text), str(notice.other_text)) == ("Only in this variant", "Keep the sizes")
+    assert (str(notice.action_text), str(notice.other_text)) == ("Change only this variant", "Keep previous sizes")
 
     notice.other()
 

@@ -141,7 +141,7 @@ def test_a_long_notice_covers_nothing_and_is_read_whole_on_request(window, works
     page = area_in_window(window.pages)
     notice = Notice(msg("{name}", name=LONG)).with_offer(msg("Apply to all variants"), lambda: taken.append(True))
 
-    window.strip.show_notice(notice.with_offer(msg("Keep the sizes"), print))
+    window.strip.show_notice(notice.with_offer(msg("Keep previous sizes"), print))
     qtbot.wait(20)
     _assert_covers_nothing(window)
     assert area_in_window(window.pages) == page

@@ -17,7 +17,7 @@ def test_a_text_is_outdated_whichever_result_of_the_edit_the_architect_takes():
 
     controller.run(SetFact(design.id, "growth", 30))
     assert len(outdated_texts(controller.project, design.id)) == 1
-    notices[-1].action()  # Only in this variant
+    notices[-1].action()  # Change only this variant
     assert len(outdated_texts(controller.project, design.id)) == 1
     controller.undo()
     assert outdated_texts(controller.project, design.id) == []

@@ -93,7 +93,7 @@ def test_a_callers_own_notice_says_so_too(controller, notices):
 def test_a_fact_names_the_variants_that_it_reached(controller, notices):
     controller.run(SetFact(controller.design_id, "growth", 21))
 
-    assert "also changed in 1+1 and 2+2." in str(notices[0].message)
+    assert "also applies to 1+1 and 2+2." in str(notices[0].message)
 
 
 def test_a_position_gives_no_notice(controller, notices):

@@ -154,7 +154,8 @@ def one_node_each(design: Design) -> Iterator[Observation]:
                 nodes=nodes,
             )
             remedy = msg(
-                "Add a second server at the primary site, so that VMs can fail over locally without an R1/R2 swap."
+                "Add a second server at the primary site, so that VMs can fail over within the site and the storage "
+                "does not have to fail over."
             )
         else:
             text = msg(
@@ -275,7 +276,8 @@ def _start_without(design: Design, dependent: set[WitnessKind]) -> Message:
             witness=witness.name,
         )
     return msg(
-        "The cluster and its CSVs start without them, but if it fails to start, they are not available for the repair."
+        "The cluster and its CSVs can start without these VMs. But if the cluster ever fails to start, these VMs stay "
+        "down too, and you must repair the cluster without them."
     )
 
 

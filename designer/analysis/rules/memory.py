@@ -114,8 +114,8 @@ def under_pressure(design: Design) -> Iterator[Observation]:
         yield Observation(
             (worst.node, *worst.squeezed),
             msg(
-                "{event} the VMs on {node} have a memory target of {wanted} and {available} is available. Memory "
-                "pressure rises to {pressure} ({vm}); above {full}, guests page to disk.",
+                "{event} the VMs on {node} ask for {wanted} of memory, but only {available} is available. The memory "
+                "pressure of {vm} rises to {pressure}. Above {full}, a VM pages to disk.",
                 event=_event(design, state.lost),
                 node=node,
                 wanted=memory_text(worst.wanted_mib),
@@ -272,7 +272,11 @@ def larger_than_numa_node(design: Design) -> Iterator[Observation]:
     slower = msg_n("This VM runs slower there.", "These VMs run slower there.", len(vm_ids))
     yield Observation(
         tuple(vm_ids),
-        sentences(too_small, slower, None if spans_now else msg("That happens only after a move or a failover.")),
+        sentences(
+            too_small,
+            slower,
+            None if spans_now else msg("This matters only after a migration or a failover to such a server."),
+        ),
         msg("Give the VMs less memory, or use servers with more memory per CPU."),
     )
 

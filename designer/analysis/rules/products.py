@@ -72,8 +72,7 @@ def figures_note(design: Design) -> Message | None:
         return None
     if is_wrong_enabler_accepted(design):
         return msg(
-            "For these arrays, Cluster Enabler is sold as {fitting}, not as {product}. "
-            "The results are those of {fitting}.",
+            "These arrays need the {fitting} edition of Cluster Enabler, not {product}. All results assume {fitting}.",
             product=selected,
             fitting=fitting,
         )
@@ -100,9 +99,9 @@ def srdf_on_mirrorview_arrays(design: Design) -> Iterator[Observation]:
     yield Observation(
         ids(wrong),
         msg(
-            "{arrays} ({models}) cannot be managed by SRDF/CE {version}: SRDF is a Symmetrix feature, and these "
-            "arrays replicate with MirrorView. The cluster could not fail over the storage to the other site; the "
-            "times assume MirrorView/CE.",
+            "SRDF/CE {version} cannot manage {arrays} ({models}), so the cluster could not fail over the storage to "
+            "the other site. These arrays replicate with MirrorView, and SRDF is a Symmetrix feature. All times shown "
+            "assume that you use MirrorView/CE instead.",
             arrays=named(design, ids(wrong)),
             models=_models(wrong),
             version=design.cluster.enabler.version,
@@ -119,8 +118,9 @@ def mirrorview_on_srdf_arrays(design: Design) -> Iterator[Observation]:
     yield Observation(
         ids(wrong),
         msg(
-            "{arrays} ({models}) cannot be managed by MirrorView/CE {version}: the Symmetrix family replicates with "
-            "SRDF. The cluster could not fail over the storage to the other site; the times assume SRDF/CE.",
+            "MirrorView/CE {version} cannot manage {arrays} ({models}), so the cluster could not fail over the "
+            "storage to the other site. The Symmetrix family replicates with SRDF. All times shown assume that you "
+            "use SRDF/CE instead.",
             arrays=named(design, ids(wrong)),
             models=_models(wrong),
             version=design.cluster.enabler.version,

@@ -496,7 +496,7 @@ _E, _W, _I = Severity.ERROR, Severity.WARNING, Severity.INFO
 RULES: tuple[Rule, ...] = (
     Rule("QU01", _E, msg("Equal votes and no witness"), equal_sites_without_witness, ("S42",)),
     Rule("QU02", _E, msg("Witness at one of the two sites"), witness_at_a_site, ("S42", "S44")),
-    Rule("QU03", _E, msg("Witness makes the vote count even"), witness_makes_even, ("S42",)),
+    Rule("QU03", _E, msg("Witness makes the number of votes even"), witness_makes_even, ("S42",)),
     Rule("QU04", _W, msg("No quorum after a site failure"), no_majority_after_site_loss, ("S42",)),
     Rule("QU05", _I, msg("Equal votes would allow automatic failover"), equal_votes_proposed, ("S42", "S45")),
     Rule("QU06", _W, msg("Disk witness across sites"), disk_witness_across_sites, ("S42",)),

@@ -310,7 +310,7 @@ def stretch_support_unconfirmed(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(pools.values()),
             msg("S2D stretch is new in Windows Server 2025, and the server vendor's support is unconfirmed."),
-            msg("Before ordering, get the server vendor's written support for S2D stretch."),
+            msg("Before ordering, have the server vendor confirm in writing that it supports S2D stretch."),
         )
 
 

@@ -67,18 +67,21 @@ def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
     has_witness = bool(initial_votes(design).witness)
     remedy = SiteText(
         msg("Set a preferred site that has voting servers."),
-        msg("A preferred site cannot tell racks apart. Keep a witness available, and monitor it."),
+        msg(
+            "Keep a witness available, and monitor it. Setting a preferred site does not help, because both racks are "
+            "in one site."
+        ),
     )
     yield Observation(
         even,
         msg(
-            "No preferred site breaks a tie. If the witness fails, the cluster removes the vote of a random server, "
-            "and chance decides which site can keep quorum alone."
+            "If the witness fails, the cluster removes the vote of one server to avoid a tie. No preferred site "
+            "guides that choice, so chance decides which site would keep quorum on its own."
         )
         if has_witness
         else msg(
-            "No witness votes and no preferred site breaks a tie. The cluster removes the vote of a random server, so "
-            "chance decides which site can keep quorum alone."
+            "Without a voting witness, the cluster removes the vote of one server to avoid a tie. No preferred site "
+            "guides that choice, so chance decides which site would keep quorum on its own."
         ),
         worded_for(remedy, design),
         severity=Severity.INFO if has_witness else None,

@@ -39,7 +39,7 @@ class StaleBar(QFrame):
 
         self.text = styled_label(wrap=True)
         self.update_button = push_button(context, msg_in("action", "Update"), self._update_values)
-        self.keep_button = push_button(context, msg("Keep the sizes"), self._keep_values)
+        self.keep_button = push_button(context, msg("Keep previous sizes"), self._keep_values)
         buttons = self.update_button, self.keep_button
         self.setLayout(row(grows(self.text), *buttons, margins=(3 * UNIT, UNIT), spacing=2 * UNIT))
         self.setStyleSheet(f"StaleBar {{ background: {mixed(context.ink, Role.PENDING, Role.PANEL, 0.15)}; }}")

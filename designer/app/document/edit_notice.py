@@ -1,8 +1,9 @@
 """The one notice after an edit. It says which variants the edit reached and what followed, and offers the alternatives.
 
-A fact gives "Growth: also changed in 3+3. 2+2: Memory per node 512 GiB → 768 GiB.", with "Only in this variant" and
-"Keep the sizes". Equipment gives "Array capacity: changed only in 2+2.", with "Apply to all variants". Such an offer
-amends the edit, which stays one undo step. An edit with side effects lists them, and offers Undo.
+A fact gives "The change to Growth also applies to 3+3. 2+2: Memory per node 512 GiB → 768 GiB.", with
+"Change only this variant" and "Keep previous sizes". Equipment gives "Array capacity: changed only in 2+2.", with
+"Apply to all variants". Such an offer amends the edit, which stays one undo step. An edit with side effects lists them,
+and offers Undo.
 """
 
 from collections.abc import Callable, Collection
@@ -45,7 +46,7 @@ def shared_notice(revision: RevisedProject, shown: str, keep_to_one: Callable[[]
     """Say what was shared. The offer names the edited variant if that is not the one shown."""
     message = _also_changed_text(revision.facts, revision.project, revision.reached)
     edited = next(design for design in revision.before_sharing.designs if design not in revision.before.designs)
-    offer = msg("Only in this variant") if edited.id == shown else msg("Only in {label}", label=edited.label)
+    offer = msg("Change only this variant") if edited.id == shown else msg("Change only {label}", label=edited.label)
     return Notice(message, action_text=offer, action=keep_to_one)
 
 
@@ -105,7 +106,7 @@ def with_followed_sizes(
     if not changes:
         return _with_lost_prices(notice, revision.before, revision.project)
     text = sizes_text(revision.before, revision.project, changes, shown)
-    return _extended(notice, text, msg("Keep the sizes"), keep_sizes)
+    return _extended(notice, text, msg("Keep previous sizes"), keep_sizes)
 
 
 def with_kept_values(notice: Notice | None, revision: RevisedProject, update: Callable[[], object]) -> Notice | None:
@@ -126,10 +127,10 @@ def updated_notice(before: Project, after: Project, shown: str) -> Notice:
 
 def _also_changed_text(facts: tuple[Message, ...], project: Project, reached: Collection[str]) -> Message:
     if len(reached) <= _MOST_NAMED:
-        return msg("{facts}: also changed in {labels}.", facts=facts, labels=_labels(project, reached))
+        return msg("The change to {facts} also applies to {labels}.", facts=facts, labels=_labels(project, reached))
     return msg_n(
-        "{facts}: also changed in {n} other variant.",
-        "{facts}: also changed in {n} other variants.",
+        "The change to {facts} also applies to {n} other variant.",
+        "The change to {facts} also applies to {n} other variants.",
         len(reached),
         facts=facts,
     )

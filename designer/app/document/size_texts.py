@@ -45,7 +45,7 @@ def sizes_text(before: Project, after: Project, changes: SizeChanges, shown: str
     phrases = with_semicolons(*changes[first_id])
     figures = with_full_stop(with_label(after.design(first_id).label, phrases))
     labels = tuple(after.design(design_id).label for design_id in changes if design_id != first_id)
-    others = msg("Sizes also changed in {labels}.", labels=labels) if labels else None
+    others = msg("Hardware was also resized in {labels}.", labels=labels) if labels else None
     lost = [price for design_id in changes for price in lost_prices(before, after, design_id)]
     return sentences(figures, others, lost_prices_text(lost))
 

@@ -102,7 +102,7 @@ def order_product(product: Message | str) -> Message:
 
 
 def lock_first_backup(time: Message) -> Message:
-    return msg("Have the first backup made immutable too, which cuts the restore to {time}", time=time)
+    return msg("Make the primary backup immutable, not just its copy, to cut the restore to {time}", time=time)
 
 
 def change_design(changes: tuple[Message, ...]) -> Message:

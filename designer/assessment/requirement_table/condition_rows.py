@@ -10,7 +10,7 @@ from designer.analysis.single_verdicts import failure_case
 from designer.assessment.assess import Assessment
 from designer.assessment.missing_vote import nodes_with_removed_votes
 from designer.assessment.requirement_table import actions
-from designer.assessment.requirement_table.row import NO_TARGET, RequirementRow, RowId, Status
+from designer.assessment.requirement_table.row import DESIGN_ERROR, NO_TARGET, RequirementRow, RowId, Status
 from designer.base.texts import as_message, msg, msg_in, msg_n, sentence_of, sentences, without_full_stop
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design, oldest_era
@@ -85,7 +85,7 @@ def error_rows(variant: Assessment, missed_ids: Collection[str]) -> Iterator[Req
         findings = errors.get(rule.id)
         if not findings:
             continue
-        row = RequirementRow(f"error-{rule.id}", rule.title, msg("no design error"), msg("design error"), kind="error")
+        row = RequirementRow(f"error-{rule.id}", rule.title, msg("no design error"), DESIGN_ERROR, kind="error")
         if all(finding.waived for finding in findings):
             reasons = tuple(dict.fromkeys(finding.waiver.reason for finding in findings if finding.waiver))
             yield replace(row, result=msg("accepted error"), detail=as_message(reasons), kind="accepted")
@@ -166,7 +166,7 @@ def _end_of_support(variant: Assessment) -> RequirementRow | None:
 def _vendor_support(variant: Assessment) -> RequirementRow | None:
     if not variant.unconfirmed_support:
         return None
-    subject = msg("Vendor's support of the storage")
+    subject = msg("Vendor support for the storage")
     required, result = msg_in("support", "confirmed"), msg_in("support", "not confirmed")
     return RequirementRow(RowId.VENDOR_SUPPORT, subject, required, result, Status.OPEN, actions.CONFIRM_SUPPORT)
 

@@ -38,7 +38,7 @@ SUBJECTS: dict[RowId, Message | SiteText] = {
     RowId.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
     RowId.THEN_SERVER: SiteText(msg("A site is lost, then a server"), msg("A rack is lost, then a server")),
 }
-ON_SITE = SiteText(msg("on site"), msg("same rack"))
+ON_SITE = SiteText(msg("at the same site"), msg("in the same rack"))
 _RESTART_HERE = SiteText(msg("VMs restart at the same site"), msg("VMs restart in the same rack"))
 _RESTART_THERE = SiteText(msg("VMs restart at the other site"), msg("VMs restart in the other rack"))
 _MAY_RESTART_THERE = SiteText(msg("VMs may restart at the other site"), msg("VMs may restart in the other rack"))

@@ -347,7 +347,7 @@ def _target_text(design: Design, check: TargetCheck) -> Message:
         targets = tier_targets(design, tier, check.case or FailureCase.SITE)
         allows_loss = targets is not None and targets.rpo_s
         return msg("at most {time} of data lost", time=check.target or "") if allows_loss else NO_LOSS
-    return msg_in("requirement", "may be manual")
+    return msg_in("requirement", "manual recovery allowed")
 
 
 def _action_for_outage(design: Design, row_id: RowId, worst: WorstCase, failed: Sequence[TargetCheck]) -> Message:

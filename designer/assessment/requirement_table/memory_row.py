@@ -50,7 +50,7 @@ def memory_result_row(design: Design) -> RequirementRow:
 def _texts(design: Design, room: Headroom) -> tuple[Message, Message]:
     """Return what the VMs get in this case, and the figure."""
     lacking_mib = room.lacking_mib
-    lacking = after_growth(design, msg("{memory} too little", memory=_whole_gib(lacking_mib)))
+    lacking = after_growth(design, msg("{memory} short", memory=_whole_gib(lacking_mib)))
     if count := len(room.not_started):
         result = msg_n("{n} VM cannot start", "{n} VMs cannot start", count)
         return result, lacking if lacking_mib > 0 else msg("no server has enough left")

@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, msg_in, sentences, with_aside, wit
 from designer.model.tiers import tier_title
 
 NO_TARGET = msg_in("requirement", "no target set")
+DESIGN_ERROR = msg("design error")
 NOT_ASSESSED = msg("not assessed")
 
 
@@ -168,12 +169,16 @@ class RequirementRow(Struct, frozen=True):
             return msg("total data loss")
         if self.is_finding and self.status is Status.MISSED:
             return msg_in("severity", "error")
+        if self.is_target and self.status is Status.MISSED:
+            return msg("target missed")
         return (self.status or Status.OPEN).label
 
     @property
     def sentence(self) -> Message:
         """The row without its action, for the architect."""
         title = self.title
+        if self.whole_result == DESIGN_ERROR:
+            return msg("The design has an error: {title}.", title=title)
         if self.status is not None:
             title = with_aside(title, self.status_text)
         required = None if self.required == NO_TARGET else msg("Required: {required}.", required=self.required)

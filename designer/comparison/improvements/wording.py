@@ -12,9 +12,9 @@ from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.policy import FailureCase
 
 _DRAWBACKS: dict[OverviewTopic, Message | SiteText] = {
-    OverviewTopic.NODE: msg("would be hit harder by a failed server"),
-    OverviewTopic.SITE: SiteText(msg("would be hit harder by a lost site"), msg("would be hit harder by a lost rack")),
-    OverviewTopic.LINK: msg("would be hit harder if the link between the sites fails"),
+    OverviewTopic.NODE: msg("would cope worse with a failed server"),
+    OverviewTopic.SITE: SiteText(msg("would cope worse with a lost site"), msg("would cope worse with a lost rack")),
+    OverviewTopic.LINK: msg("would cope worse with a failed link between the sites"),
     OverviewTopic.SITE_THEN_NODE: msg("would run fewer VMs if a site and then a server failed"),
     OverviewTopic.HEADROOM: msg("would have less memory for the VMs after a failover"),
     OverviewTopic.WARNINGS: msg("would write more slowly"),

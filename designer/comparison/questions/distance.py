@@ -37,5 +37,7 @@ def _alternative_text(rivals: Sequence[Assessment]) -> Message | None:
         return None
     label = rival.design.label
     if rival.meets_targets:
-        return msg("If they are too far apart for a synchronous mirror, {label} ranks first.", label=label)
-    return msg("If they are too far apart for a synchronous mirror, {label} comes closest.", label=label)
+        return msg("If the sites are too far apart for a synchronous mirror, {label} ranks first.", label=label)
+    return msg(
+        "If the sites are too far apart for a synchronous mirror, {label} comes closest to the targets.", label=label
+    )

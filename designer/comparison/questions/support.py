@@ -16,7 +16,7 @@ def support_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         return None
     difference = difference_of(winner, order[0])
     text = msg(
-        "If it confirms that in writing, {label} would rank first. It costs {difference}.",
+        "With written confirmation from the vendor, {label} would rank first. That variant costs {difference}.",
         label=winner.design.label,
         difference=difference.text,
     )

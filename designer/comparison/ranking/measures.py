@@ -90,7 +90,7 @@ class Measure(Struct, frozen=True):
         if self.shown is None:
             return claim
         mine, theirs = self.shown(self.figure(variant)), self.shown(self.figure(rival))
-        return msg("{claim} ({mine} against {theirs})", claim=claim, mine=mine, theirs=theirs)
+        return msg("{claim} ({mine} instead of {theirs})", claim=claim, mine=mine, theirs=theirs)
 
 
 def is_noticeably_shorter(time_s: float, other_s: float) -> bool:

@@ -113,7 +113,7 @@ def _array_gain(rival: Assessment, first: Assessment) -> Message | None:
     if not is_noticeably_shorter(their_s, our_s):
         return None
     claim = msg("interrupts the VMs less when an array fails")
-    return msg("{claim} ({mine} against {theirs})", claim=claim, mine=time_text(their_s), theirs=time_text(our_s))
+    return msg("{claim} ({mine} instead of {theirs})", claim=claim, mine=time_text(their_s), theirs=time_text(our_s))
 
 
 def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:

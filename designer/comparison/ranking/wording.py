@@ -83,8 +83,8 @@ def _unsupported_text(variants: Sequence[Assessment]) -> Message | None:
     if not labels:
         return None
     return msg_n(
-        "{labels} ranks lower until the server vendor confirms its support.",
-        "{labels} rank lower until the server vendor confirms its support.",
+        "{labels} ranks lower until the server vendor agrees to support it.",
+        "{labels} rank lower until the server vendor agrees to support them.",
         len(labels),
         labels=labels,
     )
@@ -212,7 +212,7 @@ def _least_cost_claim(first: Assessment, rivals: Sequence[Assessment], *, is_of_
             every_target=every_target(first),
         )
         of_rest = msg(
-            "Of the supported variants, {label} is the least costly that meets {every_target}",
+            "{label} is the cheapest vendor-supported variant that meets {every_target}",
             label=label,
             every_target=every_target(first),
         )

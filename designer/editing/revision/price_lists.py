@@ -190,7 +190,9 @@ def _total_lines(before: Project, after: Project) -> Iterator[Message]:
         if old_total == total:
             yield msg("{variant} costs {total}.", variant=label, total=total)
         else:
-            yield msg("{variant} costs {total}, instead of {before}.", variant=label, total=total, before=old_total)
+            yield msg(
+                "{variant} now costs {total}. Before, it cost {before}.", variant=label, total=total, before=old_total
+            )
 
 
 def _total_texts(project: Project) -> dict[str, Message]:

@@ -54,7 +54,7 @@ class KeepValues(BaseCommand, frozen=True):
     sharing = Sharing(shares_rates=False)
 
     def label(self, project: Project) -> Message:
-        return msg("Keep the sizes of {what}", what=_labels(project, self.design_ids))
+        return msg("Keep the previous sizes of {what}", what=_labels(project, self.design_ids))
 
     def apply(self, project: Project) -> Project:
         return _in_each(project, self.design_ids, self._kept)

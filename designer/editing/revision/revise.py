@@ -4,7 +4,8 @@ A command does only what was asked for, usually to one variant; :func:`revise` d
 command's ``sharing`` declares.
 
 For example, the architect adds a VM to the variant 2+2. The command adds it there, and ``revise`` adds it to 3+3 as
-well. The result also holds the project without that second change, so that the window can offer "Only in this variant".
+well. The result also holds the project without that second change, so that the window can offer
+"Change only this variant".
 
 The project passes through these stages, which have the same names in ``RevisedProject``:
 
@@ -84,12 +85,12 @@ class RevisedProject(Struct, frozen=True):
         )
 
     def unshared(self) -> Project:
-        """Return the project for "Only in this variant"."""
+        """Return the project for "Change only this variant"."""
         project = with_changed_proposals_adopted(self.before, self.before_sharing)
         return _finished(self.before, project, follow(self.before, project).project, self.shown)
 
     def with_sizes_kept(self) -> Project:
-        """Return the project for "Keep the sizes": it has the edit, and the sizes that would have changed are set."""
+        """Return the project for "Keep previous sizes": the edit, with the sizes that would have changed set."""
         project = follow(self.before, self.before_following, keeps_sizes=True).project
         project = _finished(self.before, self.before_following, project, self.shown)
         return with_changed_proposals_adopted(self.project, project)
@@ -175,7 +176,7 @@ def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Projec
     """
     reached = tuple(design.id for design in after.designs if design.id != design_id and design not in before.designs)
     before_sharing = before.with_design(after.design(design_id))
-    # "Only in this variant" makes sense only if something changed in this variant.
+    # "Change only this variant" makes sense only if something changed in this variant.
     can_be_unshared = bool(reached) and before_sharing != before
     return before_sharing, SharedFacts(after, reached, (msg("Primary site"),) if can_be_unshared else ())
 

@@ -390,7 +390,7 @@ def explain_planned_failover(count: int, site: str, pace: Message) -> Narration:
         count,
         site=site,
     )
-    why = sentences(pace, msg("In a planned failover, each is down from its shutdown until users reach it again."))
+    why = sentences(pace, msg("A VM's downtime lasts from its shutdown until users can reach it at the other site."))
     otherwise = msg("The VMs would stay where they are.")
     return Narration(what, why, otherwise, _FAILOVER, StepKind.PLANNED_FAILOVER_STARTED)
 

@@ -266,8 +266,8 @@ class _StateFacts:
             yield removed_vote_text(design, removed)
         if added := [fact.subject for fact in self.of(FactKind.VOTE) if fact.detail == 1]:
             yield msg_n(
-                "{nodes} has a vote that the design does not give it.",
-                "{nodes} have votes that the design does not give them.",
+                "{nodes} now has a vote, but has none in the design.",
+                "{nodes} now have votes, but have none in the design.",
                 len(added),
                 nodes=nodes_text(design, added),
             )

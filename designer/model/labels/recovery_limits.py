@@ -6,7 +6,9 @@ from designer.model.policy import RecoveryTargets
 
 
 def limits_text(targets: RecoveryTargets) -> Message:
-    manner = msg_in("recovery is", "automatic") if targets.is_automatic else msg_in("requirement", "may be manual")
+    manner = (
+        msg_in("recovery is", "automatic") if targets.is_automatic else msg_in("requirement", "manual recovery allowed")
+    )
     return with_limits(manner, targets)
 
 

@@ -155,7 +155,7 @@ def _price_items(subject: DocumentSubject) -> Iterator[ChecklistItem]:
     if has_prices and not project.document.indicative_budget and stated_budget(subject.assessment, with_budget=True):
         text = msg("Some prices are missing, so the documents give no amount for the whole design.")
         if quoted := stated_cost(subject.assessment, with_budget=False):
-            text = msg("Some prices are missing, so the documents say: {amount}.", amount=quoted.text)
+            text = msg("Some prices are missing, so the documents give the cost as “{amount}”.", amount=quoted.text)
         yield ChecklistItem(text, CheckPlace.PRICES, offers_budget=True)
     if warning := exchange_rate_warning(project):
         yield ChecklistItem(warning, CheckPlace.PRICES)
@@ -165,5 +165,8 @@ def _price_items(subject: DocumentSubject) -> Iterator[ChecklistItem]:
     if excluded := excluded_text(subject.assessment.cost):
         yield ChecklistItem(excluded, CheckPlace.PRICES)
     for part in quoted_in_other_size(project, subject.design):
-        text = msg("The bill has no amount for it: the price was typed for another specification.")
+        text = msg(
+            "This item has no price in the bill of materials, because you entered its price for a different "
+            "specification."
+        )
         yield ChecklistItem(msg("{title}. {text}", title=part.title, text=text), CheckPlace.PRICES, part.kind)

@@ -16,7 +16,7 @@ _QUOTED_LENGTH = 60
 CHECK_REASONS = {
     CheckReason.CHANGED: msg("The generated text has changed."),
     CheckReason.FACTS_CHANGED: msg(
-        "Your text has figures or names, and was written for other requirements or another bill."
+        "Your text may have outdated figures or names, because the requirements or the bill of materials changed."
     ),
     CheckReason.OTHER_VARIANT: msg("Your text is for another variant, so the generated one is printed."),
     CheckReason.OTHER_LANGUAGE: msg("Your text is in another language, so the generated one is printed."),

@@ -43,7 +43,7 @@ class InTurn:
     """Hyper-V Replica: each VM boots while the next shuts down. Its last log covers one interval."""
 
     principle = msg("Each VM in turn shuts down, sends its last changes and boots at the other site.")
-    pace = msg("The VMs go one after another.")
+    pace = msg("The VMs move one after another.")
     shutdown = msg("Each VM shuts down in turn")
     sending = msg("Its last changes are sent")
     whole_switch = msg("Total time to move the VMs, one after another")

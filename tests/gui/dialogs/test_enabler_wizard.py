@@ -115,7 +115,7 @@ def test_the_articles_arrays_stop_discovery_until_the_product_is_switched(
     advance(wizard, DISCOVER)
 
     assert not wizard.next.isEnabled()
-    for words in ("cannot be managed by SRDF/CE", "with MirrorView/CE", "with SRDF/CE", "S37", "S38"):
+    for words in ("cannot manage", "with MirrorView/CE", "with SRDF/CE", "S37", "S38"):
         assert words in obstacle_text(wizard)
     click_row(wizard.steps, INSTALL)
     assert wizard.steps.currentRow() == DISCOVER

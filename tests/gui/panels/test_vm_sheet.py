@@ -125,7 +125,7 @@ def test_a_new_row_appears_in_spite_of_the_filter(sheet):
 def test_an_edit_can_be_kept_to_the_shown_variant(sheet, window):
     sheet.editor.model.setData(sheet.editor.model.index(0, 2), "4")
 
-    assert str(window.strip.notice.action_text) == "Only in this variant"
+    assert str(window.strip.notice.action_text) == "Change only this variant"
 
 
 def test_a_long_notice_stays_below_the_table(sheet, window, controller):

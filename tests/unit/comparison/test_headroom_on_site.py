@@ -65,5 +65,5 @@ def test_vms_that_must_leave_the_site_count_as_its_shortage():
     table = judged_table(variant)
 
     assert {room.pool.wanted_mib for room in on_site_headrooms(variant.design)} == {12 * VM_MIB}
-    assert plain(table.overall(RowId.MEMORY).detail).startswith("4 GiB too little")
+    assert plain(table.overall(RowId.MEMORY).detail).startswith("4 GiB short")
     assert plain(table.overall(RowId.SERVER).action).startswith("Add memory to P")

@@ -350,11 +350,11 @@ class ExportDialog(Dialog):
         if self._is_other_variant and self._controller.project.design(self._selected_id).is_today:
             refusal = msg("Beside other variants, the review of Today is exported as a draft.")
         elif self._is_other_variant or self._lacks_star:
-            refusal = msg("Recommend this variant first. You can export a draft.")
+            refusal = msg("Until you recommend this variant, you can export only a draft.")
         elif self._review is not None and self._review.to_check:
             refusal = msg_n(
-                "Check {n} text first. You can export a draft.",
-                "Check {n} texts first. You can export a draft.",
+                "Until you check {n} text, you can export only a draft.",
+                "Until you check {n} texts, you can export only a draft.",
                 self._review.to_check,
             )
         is_as_built = any(file.kind == Profile.AS_BUILT for file in self.files.ticked)

@@ -72,8 +72,10 @@ def review_export(
         # One item leads to the list in which they are all confirmed.
         items = [item for item in items if item.place is not CheckPlace.TEXTS]
         text = msg_n(
-            "{n} text of yours has figures or names, and was written for other requirements or another bill.",
-            "{n} texts of yours have figures or names, and were written for other requirements or another bill.",
+            "{n} of your texts may have outdated figures or names, because the requirements or the bill of materials "
+            "changed.",
+            "{n} of your texts may have outdated figures or names, because the requirements or the bill of materials "
+            "changed.",
             len(outdated),
         )
         items.insert(0, ChecklistItem(text, CheckPlace.TEXTS))

@@ -29,7 +29,10 @@ class OutdatedTextsDialog(Dialog):
     ) -> None:
         super().__init__(parent, "outdatedTexts", context.text(msg("Texts to check")), (720, 560))
         self._controller, self._context, self._review = controller, context, review
-        lead = msg("You wrote these texts for other requirements or another bill. Correct what no longer holds.")
+        lead = msg(
+            "The requirements or the bill of materials changed after you wrote these texts. Correct what is no longer "
+            "true."
+        )
         facts = parts.compact_label(context, Role.DIM)
         facts.setText(context.text(msg("Now: {facts}", facts=review.facts)))
         self.editors = [self._editor(typed) for typed in review.outdated]

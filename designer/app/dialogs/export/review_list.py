@@ -81,7 +81,9 @@ class ReviewList(QWidget):
         line = row(icon, grows(body), spacing=8)
         links = []
         if item.offers_budget:  # beside the text, this long link would leave it no room
-            links.append(parts.secondary_button(context, msg("Give indicative budget"), self.budget_asked.emit))
+            links.append(
+                parts.secondary_button(context, msg("Print an indicative budget instead"), self.budget_asked.emit)
+            )
             body.addLayout(row(links[-1], STRETCH))
         # Confirming a text for another variant would make it outdated in the project's own documents.
         if not (review.is_other_variant and item.place is CheckPlace.TEXTS):

@@ -144,10 +144,12 @@ class ProposalPage(QWidget):
             text: Message | str = ""
         elif is_chosen:
             text = msg(
-                "{first} would rank first. The documents keep to {label}.", first=first.label, label=documented.label
+                "Once added, {first} would be the best variant. The documents will still recommend {label}.",
+                first=first.label,
+                label=documented.label,
             )
         else:
-            text = msg("{first} would rank first.", first=first.label)
+            text = msg("Once added, {first} would be the best variant.", first=first.label)
         self.first_place.setText(self._context.text(text))
         self.star.setText(self._context.text(msg("Recommend {label}", label=documented.label.replace("&", "&&"))))
         self.star.setVisible(first is not None and not is_chosen and not is_replaced)

@@ -62,7 +62,7 @@ class DifferenceNote(QLabel):
             added, deleted = len(own - own.intersection(*names)), len(own.union(*names) - own)
             effects = (msg_n("adds {n} VM", "adds {n} VMs", added),) * bool(added)
             effects += (msg_n("deletes {n} VM", "deletes {n} VMs", deleted),) * bool(deleted)
-            offer = msg("Use the VMs of {label} in all", label=design.label)
+            offer = msg("Use the VMs of “{label}” in all variants", label=design.label)
             link_text = with_aside(offer, effects) if effects else offer
             yield self._link(link_text, UseEverywhere(design.id))
 

@@ -42,7 +42,7 @@ class TierDialog(Dialog):
         self._controller, self._context, self._design, self._old = controller, context, design, name
         self.name = QLineEdit("" if name is None else self.windowTitle(), maxLength=TIER_NAME_LENGTH)
         self.name.setEnabled(name is None)
-        self.pattern = QLineEdit(placeholderText=text(msg("names, such as erp*, sql0?")))
+        self.pattern = QLineEdit(placeholderText=text(msg("names or patterns, such as erp* or sql-0*")))
         self.count, self.error = ElidedLabel(role="dim"), styled_label(role="error", wrap=True)
         self.component, self.site = (_CaseFields(context, design, name, case) for case in FailureCase)
         self.buttons = ButtonBox(self, context, msg("OK"), self._submit)
@@ -117,7 +117,7 @@ class _CaseFields(QWidget):
         self._shown: dict[QLineEdit, str] = {}
         self.rto, self.rpo = (QLineEdit(placeholderText=text(msg("not set"))) for _ in range(2))
         self.automatic = QCheckBox(text(msg("Recovery must be automatic")))
-        self.follows = QCheckBox(text(msg("As for other VMs")))
+        self.follows = QCheckBox(text(msg("Same targets as other VMs")))
         self.exempt = QCheckBox(text(msg("Restored from backup") if is_tier else msg("No target")))
         head = plain_label(context, TARGET_HEADS[is_site], face=Face.SEMIBOLD)
         times = form((text(msg("RTO")), self.rto), (text(msg("RPO")), self.rpo))

@@ -303,7 +303,7 @@ class ProblemsPanel(QWidget):
         severity.setFont(interface_font(9.0, Face.SEMIBOLD))
         what = self._context.text(finding.message)
         if finding.waived:
-            what = self._context.text(msg("Accepted: {text}", text=what))
+            what = self._context.text(msg("You accepted this: {text}", text=what))
         remedy = self._cell(self._context.text(finding.remedy), Role.DIM)
         cells = (
             severity,

@@ -196,7 +196,7 @@ def _restores_table(assessment: Assessment, plan: BackupPlan, table: Requirement
     if attack and attack_row and attack_row.figures:
         restored = msg("No backup is safe")
         if attack.reach:
-            restored = msg("All VMs, from up to {reach}", reach=attack.reach)
+            restored = msg("All VMs; {reach}", reach=attack.reach)
         lines.append((attack_row.subject, restored, attack_row.figures.downtime, attack_row.figures.data_loss))
 
     rows: list[Row] = []

@@ -69,7 +69,7 @@ def test_a_list_is_loaded_with_a_markup_as_one_edit(window, ask, workspace):
     assert server_row(workspace).listed_price.once == 11_250
     assert window.pages.compare.cost.table.item(0, 0).text().startswith("Model 40")
     assert "1 product was loaded" in str(window.strip.notice.message)
-    assert str(window.strip.notice.action_text) == "Keep the sizes"
+    assert str(window.strip.notice.action_text) == "Keep previous sizes"
     workspace.controller.undo()
     assert workspace.controller.project == before
 

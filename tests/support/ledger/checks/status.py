@@ -66,7 +66,7 @@ def vm_is_on(claim: Claim) -> None:
     expect((len(hosts) > 1) == ("is now" in claim.message.text), f"it has run on {sorted(hosts)}")
 
 
-@checks([Place.OPENING], "The starting point: {design}.")
+@checks([Place.OPENING], "This is {design} before anything happens.")
 def starting_point(claim: Claim) -> None:
     expect(claim["design"] == claim.ledger.design.label, "that is another design")
 
@@ -228,7 +228,7 @@ def votes_removed(claim: Claim) -> None:
     claim.expect_names("nodes", "nodes", removed)
 
 
-@checks(AT_THE_END, "{nodes} has a vote that the design does not give it.")
+@checks(AT_THE_END, "{nodes} now has a vote, but has none in the design.")
 def votes_added(claim: Claim) -> None:
     claim.expect_names("nodes", "nodes", _changed_votes(claim, 1))
 

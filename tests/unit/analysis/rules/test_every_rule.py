@@ -765,7 +765,7 @@ def test_figures_are_said_to_hold_for_the_product_that_fits():
     wrong, right = product(EnablerProduct.SRDF_CE), product(EnablerProduct.MIRRORVIEW_CE)
 
     assert "times assume MirrorView/CE" in str(figures_note(wrong))
-    assert "times assume MirrorView/CE" in str(found(wrong, "ST01")[0].message)
+    assert "assume that you use MirrorView/CE" in str(found(wrong, "ST01")[0].message)
     assert figures_note(right) is None
     assert figures_note(symmetrix(sound())) is None
 

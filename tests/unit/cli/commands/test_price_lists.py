@@ -94,7 +94,7 @@ def test_a_newer_list_keeps_the_markup_and_says_what_changed(run, tmp_path):
     assert server_price(tmp_path) == 33_000
     assert "1 has no price" in output
     assert "New since the earlier list: 1. Gone: 1. With another price: 1 (in the variants: Big)." in output
-    assert "EUR, instead of ≈" in output
+    assert "EUR. Before, it cost ≈" in output
     update(run, "--markup", "0")
     assert server_price(tmp_path) == 30_000
 

@@ -210,7 +210,9 @@ def test_the_distance_is_asked_for_until_it_is_stated(distance_km, can_be_confir
     project = project_of(*designs)
     question = asked(project)["distance"]
 
-    assert plain(question.text).endswith("too far apart for a synchronous mirror, hyper-v-replica comes closest.")
+    assert plain(question.text).endswith(
+        "too far apart for a synchronous mirror, hyper-v-replica comes closest to the targets."
+    )
     assert bool(question.assumptions) is can_be_confirmed
     assert "distance" not in asked(edited(project, SetFact("storage-replica", "distance", 20)))
     assert advice_on(edited(project, SetFact("storage-replica", "distance", 900))).design == "hyper-v-replica"

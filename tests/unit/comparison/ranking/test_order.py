@@ -131,7 +131,8 @@ def test_totals_within_three_per_cent_of_the_differing_parts_are_tied_and_fewer_
     found = recommended(small, large, prices=priced((large, 30_000), (small, 19_500)))
 
     assert plain(found.deciding) == (
-        "2+2 and 3+3 both meet every target and are close in cost; 2+2 wins because it has fewer servers (4 against 6)."
+        "2+2 and 3+3 both meet every target and are close in cost; "
+        "2+2 wins because it has fewer servers (4 instead of 6)."
     )
     assert (
         plain(found.price_request)
@@ -233,7 +234,7 @@ def test_the_step_up_names_the_vms_that_no_longer_stay_off():
         designs = [changed(design, "nodes", node_id, memory_mib=128 * GIB) for design in designs]
     found = recommended(*designs)
 
-    assert "In return, it leaves fewer VMs off when a site and then a server fail (0 against 3)." in plain(
+    assert "In return, it leaves fewer VMs off when a site and then a server fail (0 instead of 3)." in plain(
         found.step_up.text
     )
 
@@ -367,7 +368,7 @@ def test_another_choice_is_set_beside_the_first():
 
     assert (choice.design, choice.reason) == (large.id, "Full racks.")
     assert plain(*choice.worse).startswith("Compared with “2+2”, “3+3” costs 12,000 EUR less")
-    assert plain(*choice.better) == "Compared with “3+3”, “2+2” has fewer servers (4 against 6)."
+    assert plain(*choice.better) == "Compared with “3+3”, “2+2” has fewer servers (4 instead of 6)."
     assert architects_choice(project.evolve(recommended=small.id), comparison) is None
 
 
@@ -465,7 +466,7 @@ def test_a_quicker_restart_does_not_justify_more_servers_at_a_higher_total(price
     found = recommended(four, six, prices=priced((four, 30_000), (six, price)))
 
     assert found.design == {"2+2": four.id, "3+3": six.id}[winner]
-    assert ("has fewer servers (4 against 6)" if winner == "2+2" else "recovers sooner") in plain(found.deciding)
+    assert ("has fewer servers (4 instead of 6)" if winner == "2+2" else "recovers sooner") in plain(found.deciding)
 
 
 def sized(cores, gib):

@@ -117,7 +117,7 @@ def test_asynchronous_writes_do_not_wait_for_a_far_site():
 def test_s2d_stretch_depends_on_the_server_vendor_until_that_is_confirmed(waivers):
     advice = recommendation_of([Assessment(on("s2d-stretch").evolve(waivers=waivers))])
 
-    assert ("server vendor's written support" in str(advice.depends_on)) == (not waivers)
+    assert ("vendor confirm in writing" in str(advice.depends_on)) == (not waivers)
 
 
 @pytest.mark.slow

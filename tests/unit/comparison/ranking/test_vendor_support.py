@@ -50,7 +50,7 @@ def test_a_cheaper_pool_ranks_second_and_every_reason_names_the_support():
 
     assert advice.design == ARRAYS
     assert str(advice.deciding) == (
-        "storage-replica meets every target. s2d-stretch ranks lower until the server vendor confirms its support."
+        "storage-replica meets every target. s2d-stretch ranks lower until the server vendor agrees to support it."
     )
     assert str(advice.step_down.text).endswith("but needs the server vendor's support, which is not confirmed.")
 
@@ -63,14 +63,14 @@ def test_the_question_gives_the_saving():
 
     assert question.amount == pytest.approx(arrays - pool)
     saving_percent = round(100 - 100 * pool / arrays)
-    assert f"s2d-stretch would rank first. It costs about {saving_percent}\u00a0% less" in str(question.text)
+    assert f"s2d-stretch would rank first. That variant costs about {saving_percent}\u00a0% less" in str(question.text)
 
 
 def test_the_winner_is_called_the_least_costly_only_of_the_rest():
     dearer = variant_on(ARRAYS, (4, 4)).evolve(id="larger", label="larger")
     project = project_of(variant_on(POOL), variant_on(ARRAYS), dearer, array=60_000)
 
-    assert "Of the supported variants, storage-replica is the least costly" in str(advice_on(project).deciding)
+    assert "storage-replica is the cheapest vendor-supported variant" in str(advice_on(project).deciding)
 
 
 def test_a_pool_that_is_clearly_dearer_loses_on_cost_and_nothing_is_asked():

@@ -39,7 +39,7 @@ def test_a_tier_is_added_renamed_and_deleted_in_every_variant():
 def test_a_variant_that_differs_in_one_tier_follows_in_the_others():
     project = after(SetTier("a", TEST), project=SetTier("b", EASED).apply(after(SetTier("a", ERP))))
     (found,) = differences(project.designs)
-    assert str(found.values["b"]) == "may be manual, RTO 4\u00a0h, RPO 15\u00a0min"
+    assert str(found.values["b"]) == "manual recovery allowed, RTO 4\u00a0h, RPO 15\u00a0min"
     assert project.design("b").cluster.requirements.tiers == (EASED, TEST.evolve(after_others=True))
     assert not differences(after(UseEverywhere("a", found.fact, found.key), project=project).designs)
 

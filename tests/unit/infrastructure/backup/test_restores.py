@@ -113,7 +113,7 @@ def test_a_site_can_take_every_backup_with_it(make):
 def test_an_immutable_copy_survives_ransomware():
     design = two_tiers(clean_up_wait_s=DAY)
 
-    assert plain(if_this_fails(design)[4].note) == "at least 71 h; 14 days back"  # 24 + 46.3 + 0.5
+    assert plain(if_this_fails(design)[4].note) == "at least 71 h; backups go back 14 days"  # 24 + 46.3 + 0.5
     assert Assessment(design).attack.recovery.loss_s == pytest.approx(DAY + JOB_S + COPY_S, abs=2)
 
 

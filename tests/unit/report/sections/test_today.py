@@ -331,7 +331,7 @@ def test_the_memory_action_names_the_servers_that_its_own_failure_leaves_short()
     assert str(row_of(with_quorum, RowId.SITE).action) == "Add memory to S1 and S2, or order more servers"
     assert str(row_of(today, RowId.SITE).action) == "Add memory to S1 and S2; recovery will still be manual"
     assert str(row_of(today, RowId.MEMORY).action) == "Add memory to S1 and S2, or order more servers"
-    assert "GiB too little" in str(row_of(today, RowId.MEMORY).detail)
+    assert "GiB short" in str(row_of(today, RowId.MEMORY).detail)
 
 
 def test_only_a_review_has_todays_actions_and_gives_each_once():
@@ -393,7 +393,7 @@ def test_the_numa_finding_names_the_small_hosts_and_says_when_it_holds():
     (finding,) = found(changed(today, "vms", vm.id, memory=memory), "ME08")  # 256 GiB a socket on P1, 96 on S1
 
     assert "NUMA node of S1 and S2 (96\u00a0GiB)" in str(finding.message)
-    assert "only after a move or a failover" in str(finding.message)
+    assert "only after a migration or a failover" in str(finding.message)
 
 
 def test_the_witness_advice_says_how_to_even_the_votes():

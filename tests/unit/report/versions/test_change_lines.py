@@ -53,7 +53,7 @@ DECISIONS = {
     "VMs: 4 → 3 (0 added, 1 removed, 0 changed).": [RemoveElements(ID, ("vm-04",))],
     "Growth: 20 % → 30 %.": [SetFact(ID, "growth", 30)],
     "RTO for a lost site: not set → 15 min.": [SetFact(ID, "site-rto", 900)],
-    "New tier ERP: – → 2 VMs. Targets for a lost site (ERP): – → may be manual, RPO 0 s.": [
+    "New tier ERP: – → 2 VMs. Targets for a lost site (ERP): – → manual recovery allowed, RPO 0 s.": [
         SetTier(ID, Tier(name="ERP", site=TierTargets(rpo_s=0))),
         AssignTier(ID, "VM-01,VM-02", "ERP"),
     ],

@@ -65,7 +65,9 @@ def _quotation_text(project: Project, quotation: Quotation) -> Message:
 
 def _list_text(project: Project, product_list: ProductList) -> Message:
     found = msg_n(
-        "Sizing will choose from {n} product.", "Sizing will choose from {n} products.", len(product_list.products)
+        "Automatic sizing will use {n} product from this list.",
+        "Automatic sizing will choose from {n} products in this list.",
+        len(product_list.products),
     )
     earlier = project.prices.product_list
     replacing = msg("The list replaces {name}; typed prices stay.", name=earlier.name) if earlier else None

@@ -29,7 +29,7 @@ class LaneStrip(QWidget):
         self.setFont(interface_font(7.5, Face.MEDIUM))
         self._lane_height = self.fontMetrics().height() + 1
         self.setFixedHeight(2 * self._lane_height + _GAP + _BOTTOM)
-        self.setAccessibleName(context.text(msg("Lanes of the VMs and the protection")))
+        self.setAccessibleName(context.text(msg("Timeline of VM outages and of protection against failures")))
         ruler.laid_out.connect(self.update)
 
     def show_lane(self, name: Message, parts: Sequence[LanePart]) -> None:

@@ -66,7 +66,7 @@ def test_the_chapter_gives_the_design_in_place_of_general_advice():
     assert "Daily job It takes 7.2 min" in text
     assert "Daily copy It takes 18 min" in text
     assert "A site is lost Office (4 VMs) 54 h 24 h" in text
-    assert "Ransomware All VMs, from up to 14 days back at least 6.5 h" in text
+    assert "Ransomware All VMs; backups go back 14 days at least 6.5 h" in text
     assert "not in the bill" not in text
 
 
