@@ -47,7 +47,7 @@ _MECHANISMS = {
     Cause.SUSPENDED: msg("The array suspends its volumes to prevent split brain."),
     Cause.MANUAL_FAILOVER: msg("The failover must be started by hand."),
     Cause.DISCONNECTED: msg("The VMs have no network."),
-    Cause.SPLIT_BRAIN: msg("Both sites write to their own copy for a moment."),
+    Cause.SPLIT_BRAIN: msg("For a moment, each site writes to its own copy of the data (split brain)."),
 }
 
 
@@ -90,7 +90,7 @@ class _OneSite(FailureWords):
 class _Stretched(FailureWords):
     if_site_is_lost = SiteText(msg("If a site is lost"), msg("If a rack is lost"))
     if_site_or_array_is_lost = msg("If a site or an array is lost")
-    switch = msg_in("what fails", "a switch or a route")
+    switch = msg_in("what fails", "a switch or a link")
     only_link = msg_in("what fails", "the LAN link")
     data_of_stranded_vms = msg("data may be lost")
 

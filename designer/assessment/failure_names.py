@@ -54,7 +54,7 @@ _NAMES: dict[PartClass, Message | SiteText] = {
     PartClass.SITE: SiteText(msg_in("what fails", "a site"), msg_in("what fails", "a rack")),
     PartClass.ARRAY: msg_in("what fails", "an array"),
     PartClass.DRIVE: msg_in("what fails", "a drive"),
-    PartClass.ROUTE: msg_in("what fails", "a switch or a route"),
+    PartClass.ROUTE: msg_in("what fails", "a switch or a link"),
     PartClass.REPLICATION: msg_in("what fails", "replication"),
     PartClass.PATH: msg_in("what fails", "a path to the storage"),
     PartClass.SERVER_PATHS: msg_in("what fails", "a server's whole storage connection"),

@@ -107,7 +107,7 @@ def _migration_limit(design: Design, expected_us: int, ceiling_us: int) -> Laten
             failing = middle
     most_us = max(passing * _STEP_US, expected_us)
     text = msg(
-        "The LAN needs a latency of at most {rtt}, so that live migration stays within its time limits.",
+        "The LAN's latency must not exceed {rtt}, or live migration would be too slow.",
         rtt=milliseconds_text(most_us),
     )
     return LatencyLimit(most_us, text, is_assumed=True)

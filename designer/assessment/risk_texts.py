@@ -22,8 +22,8 @@ from designer.resilience.evaluation.configured_off import configured_off_note
 
 _OF_PLACE = {Cause.NO_STORAGE, Cause.NO_OWNER}
 _ONLY_IN_RACE = SiteText(
-    msg("This happens only if the wrong site wins the race for the witness."),
-    msg("This happens only if the wrong rack wins the race for the witness."),
+    msg("Whether this happens depends on which site claims the witness's vote first."),
+    msg("Whether this happens depends on which rack claims the witness's vote first."),
 )
 _WORSE_IN_RACE = msg(
     "The result depends on which side reaches the witness first, and this is the worse of the two outcomes."
@@ -96,7 +96,7 @@ def _what_happens_to_vms(design: Design, failure: FailureClass) -> Message:
         return sentences(*_recoveries(design, effect), exposure, lone_replicators_text(design, worst.effects))
     running = msg("The VMs keep running.")
     if worst.io_pause_s:
-        running = msg("Only disks pause, for {time}.", time=worst.io_pause_text)
+        running = msg("The VMs keep running, but disk access stalls for {time}.", time=worst.io_pause_text)
     notes = dict.fromkeys(effect.protection_note for effect in worst.effects if effect.protection_note)
     return sentences(running, *(PROTECTION_SENTENCES[note] for note in notes))
 

@@ -26,8 +26,8 @@ def lone_replicators_text(design: Design, effects: Iterable[Effect]) -> Message 
     if not names:
         return None
     return msg_n(
-        "Replication stops whenever {nodes} is down, also for patching.",
-        "Replication stops whenever one of {nodes} is down, also for patching.",
+        "Replication stops whenever {nodes} is down, even for patching.",
+        "Replication stops whenever one of {nodes} is down, even for patching.",
         len(names),
         nodes=names,
     )

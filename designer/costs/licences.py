@@ -259,7 +259,8 @@ def _count_reason(metric: Metric, servers: int) -> Message:
             return msg("One per two CPUs on {servers}.", servers=of)
         case _:
             return msg(
-                "All cores of {servers} are licensed, at least {socket} per CPU and {server} per server.",
+                "All cores of {servers} are licensed, with a minimum of {socket} cores per CPU and {server} per "
+                "server.",
                 servers=of,
                 socket=limits.LICENSED_CORES_PER_PROCESSOR.value,
                 server=limits.LICENSED_CORES_PER_SERVER.value,

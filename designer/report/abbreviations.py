@@ -11,8 +11,8 @@ from designer.report.content import Block, Paragraph, Prose, Section, texts_in
 _EXPLANATIONS = {
     r"\bR[TP]O\b": Paragraph(
         msg(
-            "The recovery time objective (RTO) is the longest acceptable outage. The recovery point objective (RPO) is "
-            "the longest period whose data may be lost."
+            "The recovery time objective (RTO) is the longest acceptable outage. The recovery point objective (RPO) "
+            "is the largest acceptable loss of data, measured in time."
         ),
         name="abbreviations/rto-and-rpo",
     ),

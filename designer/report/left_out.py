@@ -38,7 +38,7 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     needs = further_needs(design)
     if has_own_items(cost):
         return msg("These items cost extra unless the bill of materials lists them: {items}.", items=needs)
-    return msg("The bill leaves out {items}.", items=needs)
+    return msg("The bill of materials does not include {items}.", items=needs)
 
 
 def further_needs(design: Design) -> tuple[Message, ...]:

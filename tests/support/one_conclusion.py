@@ -65,7 +65,7 @@ _OTHER_QUANTITIES = (
     r"moving all VMs of a site within T",
     # How a failure's time adds up
     r"waits T( instead of T)? for|hears? nothing from .* for T|includes T of waiting|I/O .*pauses for T",
-    r"disks pause, for T|[Aa]ccess to .* stalls for T",
+    r"disk access stalls for T|[Aa]ccess to .* stalls for T",
     r"includes? T for (that|replacement hardware)|new hardware within T|^T later|elapsed T( downtime T)?",
     r"(runs? again|without a restart) after T( to T)?|T, plus T for each wave",
     # A service that protects itself
@@ -75,7 +75,7 @@ _OTHER_QUANTITIES = (
     # How a move's time adds up
     r"^(T ?)+$|The whole move T|running for T|whole switch takes T|consecutive live migrations, about T",
     # Backup
-    r"immutable for T|up to T back|window (is|of) T( \(T\))?|(It|daily backup( copy)?) takes T|First copy: T",
+    r"immutable for T|up to T back|window (is|of) T( \(T\))?|(It|daily backup( copy)?|full copy) takes T",
     # Moving the VMs in
     r"with T for copying|\w+ \(T\)",
     # Settings that differ from Windows' defaults

@@ -420,7 +420,7 @@ def _protected_figures(design: Design, effect: Effect) -> FailureFigures:
 
 
 def _load_condition(design: Design) -> Message | None:
-    return msg("not counting growth") if design.planned_growth_percent else None
+    return msg("with today's workload") if design.planned_growth_percent else None
 
 
 def _more_on_backup(count: int) -> Message | None:

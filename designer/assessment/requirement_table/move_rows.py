@@ -18,7 +18,7 @@ from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 
 SITE_SWITCH = SiteText(msg("A VM moves to the other site"), msg("A VM moves to the other rack"))
-_EVACUATION = SiteText(msg("Emptying a site"), msg("Emptying a rack"))
+_EVACUATION = SiteText(msg("Evacuating a site"), msg("Emptying a rack"))
 
 
 def site_switch_row(variant: Assessment) -> RequirementRow | None:
@@ -93,7 +93,7 @@ def _evacuation_result(design: Design, planned: SiteEmptying) -> RequirementRow:
         result = at_planned_load
     else:
         time = duration_text(microseconds(evacuation.time_s))
-        result = msg("{time} for {site}", time=time, site=design.name_of(evacuation.site))
+        result = msg("{time} to evacuate {site}", time=time, site=design.name_of(evacuation.site))
         if has_evacuation_target(design) or planned.time_s is None:
             details.append(at_planned_load)
 

@@ -26,11 +26,11 @@ def policy_contrast(policy: BackupPolicy | None, policies: Sequence[BackupPolicy
 
 
 def retention_text(policy: BackupPolicy) -> Message:
-    points = [msg_n("{n} daily point", "{n} daily points", policy.retention_days)]
+    points = [msg_n("{n} daily restore point", "{n} daily restore points", policy.retention_days)]
     if policy.monthly_points:
-        points.append(msg_n("{n} monthly point", "{n} monthly points", policy.monthly_points))
+        points.append(msg_n("{n} monthly restore point", "{n} monthly restore points", policy.monthly_points))
     if policy.yearly_points:
-        points.append(msg_n("{n} yearly point", "{n} yearly points", policy.yearly_points))
+        points.append(msg_n("{n} yearly restore point", "{n} yearly restore points", policy.yearly_points))
     return msg("{points}, with a full backup every week.", points=tuple(points))
 
 
@@ -55,9 +55,9 @@ def setting_text(policy: BackupPolicy, name: str) -> Message | str:
 def _summary_parts(policy: BackupPolicy) -> Iterator[Message]:
     yield msg_n("kept for {n} day", "kept for {n} days", policy.retention_days)
     if policy.monthly_points:
-        yield msg_n("{n} monthly point", "{n} monthly points", policy.monthly_points)
+        yield msg_n("{n} monthly restore point", "{n} monthly restore points", policy.monthly_points)
     if policy.yearly_points:
-        yield msg_n("{n} yearly point", "{n} yearly points", policy.yearly_points)
+        yield msg_n("{n} yearly restore point", "{n} yearly restore points", policy.yearly_points)
     yield phrase_of_choice(policy.repository_place)
     yield phrase_of_choice(policy.copy_place)
     yield from _lock_parts(policy)

@@ -260,8 +260,8 @@ def _missing_text(outage: Outage) -> Message:
     if outage.is_level:
         return msg_n("{n} VM interrupted for {time}", "{n} VMs interrupted for {time}", vm_count, time=time)
     if outage.is_planned:
-        return msg("VMs shut down: up to {count} at once, the longest for {time}", count=vm_count, time=time)
-    return msg("VMs interrupted: up to {count} at once, the longest for {time}", count=vm_count, time=time)
+        return msg("Up to {count} VMs shut down at once; longest outage {time}", count=vm_count, time=time)
+    return msg("Up to {count} VMs interrupted at once; longest outage {time}", count=vm_count, time=time)
 
 
 def _last_step(course: VariantCourse) -> tuple[int, bool]:

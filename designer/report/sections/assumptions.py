@@ -43,14 +43,14 @@ _FAILURE_TIMINGS: dict[str, Message] = {
     "disk_io_timeout_ms": msg("Disk timeout before a storage failure is detected"),
     "local_restart_ms": msg("Failed restart on the same server"),
     "lateral_try_ms": msg("Failed attempt on another server at the same site"),
-    "takeover_link_up_ms": msg("Storage failover, replication up"),
-    "takeover_link_down_ms": msg("Storage failover, replication down"),
+    "takeover_link_up_ms": msg("Storage failover while replication works"),
+    "takeover_link_down_ms": msg("Storage failover while replication is down"),
     "disk_online_ms": msg("Disk comes online after a failure"),
     "config_online_ms": msg("VM configuration comes online"),
     "vm_boot_ms": msg("VM boot"),
     "storage_per_group_ms": msg("Storage operations per additional group"),
     "manual_decision_ms": msg("Administrator decides and forces quorum"),
-    "manual_storage_ms": msg("Administrator checks and promotes the copy"),
+    "manual_storage_ms": msg("Administrator checks the storage replica and makes it writable"),
 }
 
 

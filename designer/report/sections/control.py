@@ -79,8 +79,8 @@ def control_section(evidence: Evidence, date: Text, fingerprint: str) -> Section
     )
     signatures = tuple((role, _ROOM_TO_SIGN, "", "") for role in (msg("Reviewed by"), msg("Approved by")))
     origin = msg(
-        "The fingerprint {fingerprint} identifies the design data and the settings from which this document"
-        " was written.",
+        "The fingerprint {fingerprint} is a checksum of the design and the settings from which this document was "
+        "written.",
         fingerprint=fingerprint,
     )
     blocks: tuple[Block, ...] = (

@@ -62,4 +62,4 @@ def _takeover(design: Design, service: MarkedService) -> tuple[Message, Message]
     if service.kind is ServiceKind.SYNC_GROUP:
         return estimate_text(GROUP_TAKEOVER_S), msg_in("loss of data", "none")
     time_s = design.cluster.timings.manual_decision_ms / 1000 + GROUP_TAKEOVER_S
-    return msg("{time}, manual", time=estimate_text(time_s)), estimate_text(ASYNC_GROUP_LOSS_S)
+    return msg("{time}, with manual recovery", time=estimate_text(time_s)), estimate_text(ASYNC_GROUP_LOSS_S)

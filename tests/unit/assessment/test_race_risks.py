@@ -26,7 +26,7 @@ def test_vms_that_stay_off_in_one_ending_are_described_with_that_condition(tmp_p
     assert "stays off" not in str(risk.statement)  # it is about the protected VMs
     assert str(consequence(variant.design, line)) == (
         "The only Test VM stays off until the repair. "
-        "This happens only if the wrong site wins the race for the witness."
+        "Whether this happens depends on which site claims the witness's vote first."
     )
 
 

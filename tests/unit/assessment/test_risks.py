@@ -108,7 +108,7 @@ def test_every_single_failure_is_in_one_class_and_no_name_has_an_element_or_a_ch
     assert sorted(effect.event for effect in classed) == sorted(effect.event for effect in variant.singles.of())
     assert len(set(names)) == len(names)
     assert not any(element.name in said for element in (*design.nodes, *design.arrays, *design.switches))
-    assert " or " not in said.replace("a switch or a route", "").replace("the witness or mediator", "")
+    assert " or " not in said.replace("a switch or a link", "").replace("the witness or mediator", "")
 
 
 def test_a_site_whose_loss_is_a_risk_alone_is_also_lost_after_a_server():

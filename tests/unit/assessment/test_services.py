@@ -164,7 +164,8 @@ def test_the_summary_quotes_the_sites_row_and_the_services_table_has_the_takeove
     variant = Assessment(marked(paired(), ASYNC))
 
     assert downtime_figure(variant).figure == capitalised(judged_table(variant).overall(RowId.SITE).figures.downtime)
-    assert "31\u00a0min, manual" in map(str, texts_in((services_table(variant.design),)))  # 30 min to decide, and 60 s
+    # 30 min to decide, and 60 s
+    assert "31\u00a0min, with manual recovery" in map(str, texts_in((services_table(variant.design),)))
 
 
 def test_the_summary_does_not_hide_what_the_directory_loses():

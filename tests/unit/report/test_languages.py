@@ -59,9 +59,9 @@ def skeleton(value):
 @pytest.mark.parametrize(
     ("design", "site"),
     [
-        (lambda: build(Blueprint(2, 2, vms=2)), r"\d+ min, manual\|none"),
+        (lambda: build(Blueprint(2, 2, vms=2)), r"\d+ min, with manual recovery\|none"),
         (campus, r"[\d.]+ (s|min)\|none"),
-        (lambda: replicated(2, 2, vms=2), r"\d+ min, manual\|[\d.]+ min\|"),
+        (lambda: replicated(2, 2, vms=2), r"\d+ min, with manual recovery\|[\d.]+ min\|"),
         (lambda: single_site(2, vms=2), r"until repair\|possible"),
     ],
 )

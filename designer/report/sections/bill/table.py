@@ -97,7 +97,7 @@ def _accessories_text(design: Design, *, in_detail: bool) -> Message | None:
     has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
     leads = msg("Nor does it list the leads from the switches to the carrier's equipment.")
     return sentences(
-        msg("The bill lists no transceivers, patch panels, boot drives or out-of-band management."),
+        msg("The bill of materials lists no transceivers, patch panels, boot drives or out-of-band management."),
         leads if has_carrier and in_detail else None,
     )
 

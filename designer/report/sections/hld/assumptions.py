@@ -130,7 +130,7 @@ def _backup(design: Design) -> Iterator[Topic]:
         yield msg("Data that changes between two backups"), percent_text(change_percent, 1)
     yield msg("Data reduction in the backups"), msg("{value}:1", value=_short(policy.reduction))
     if any(vm.used_disk_gib is None for vm in design.vms):
-        yield msg("Disk space in use, where it is not known"), percent_text(policy.used_percent)
+        yield msg("Share of a VM's disks in use, if no figure was given"), percent_text(policy.used_percent)
 
 
 def _times(assessment: Assessment) -> Iterator[Topic]:
@@ -147,7 +147,10 @@ def _times(assessment: Assessment) -> Iterator[Topic]:
         yield msg("Memory change rate per VM, at most"), throughput_text(fastest)
         if percent := saving_percent(design):
             transport = name_of_choice(transport_of(design))
-            yield msg("Copy time that live migration saves ({transport})", transport=transport), percent_text(percent)
+            yield (
+                msg("Time saved in live migration by the {transport} option", transport=transport),
+                percent_text(percent),
+            )
     for product in products_of(design):
         for title, value, standing in texts_for(product).assumptions(design, product):
             if standing is not Standing.PUBLISHED:

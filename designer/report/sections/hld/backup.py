@@ -85,7 +85,7 @@ def _topics(design: Design, plan: BackupPlan) -> Iterator[Topic]:
     yield msg("Daily job"), _daily_time(plan.job_s, policy.backup_window_s)
     if plan.copy:
         first_copy = msg(
-            "First copy: {time}, over a link of {rate}.",
+            "The initial full copy takes {time} over a link of {rate}.",
             time=estimate_text(plan.first_copy_s),
             rate=rate_text(plan.link_mbit),
         )
@@ -112,14 +112,14 @@ def _copy_link(plan: BackupPlan) -> Message:
 def _capacity(plan: BackupPlan) -> Message:
     load = plan.load
     basis = msg(
-        "For {data} of data, a full backup is {full}, and each day adds {increment}.",
+        "The VMs hold {data} of data. A full backup of it takes up {full}, and each daily backup adds {increment}.",
         data=gib_text(round(load.used_gib)),
         full=gib_text(round(load.full_gib)),
         increment=gib_text(ceil(load.increment_gib)),
     )
-    growth = msg("This includes {growth} growth.", growth=percent_text(load.growth_percent))
+    growth = msg("These sizes include {growth} growth.", growth=percent_text(load.growth_percent))
     sizes = tuple(msg("{value}\u00a0TiB", value=tib) for tib in dict.fromkeys(map(plan.ordered_tib, plan.repositories)))
-    order = msg("The bill asks for at least {size}.", size=sizes)
+    order = msg("The capacity to order is at least {size}.", size=sizes)
     if plan.policy.owned:
         order = msg("Check that the existing backup has this capacity; none is bought.")
     caveat = (
@@ -135,11 +135,13 @@ def _capacity(plan: BackupPlan) -> Message:
 def _needed_space(plan: BackupPlan) -> Message:
     size = gib_text(ceil(plan.needed_gib(plan.repository)))
     if plan.copy is None:
-        return msg("The repository needs {size}, with working space.", size=size)
+        return msg("The repository needs {size}, including working space.", size=size)
     if plan.needed_gib(plan.copy) == plan.needed_gib(plan.repository):
-        return msg("Each repository needs {size}, with working space.", size=size)
+        return msg("Each repository needs {size}, including working space.", size=size)
     copy_size = gib_text(ceil(plan.needed_gib(plan.copy)))
-    return msg("The first repository needs {size} and the copy {copy}, with working space.", size=size, copy=copy_size)
+    return msg(
+        "The first repository needs {size} and the copy {copy}, including working space.", size=size, copy=copy_size
+    )
 
 
 def _daily_time(time_s: float, window_s: int) -> Message:
@@ -168,7 +170,9 @@ def _restore_topic(design: Design, plan: BackupPlan, table: RequirementTable) ->
 
 def _after_attack(policy: BackupPolicy) -> Message:
     if policy.clean_up_wait_s is None:
-        return msg("After a ransomware attack, add the time to clean up and to find a clean restore point.")
+        return msg(
+            "After a ransomware attack, allow extra time to remove the malware and to find a clean restore point."
+        )
     return msg(
         "After a ransomware attack, we allow {time} to clean up. Add the time to find a clean restore point.",
         time=exact_duration_text(policy.clean_up_wait_s * US_PER_S),

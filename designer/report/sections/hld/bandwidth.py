@@ -83,7 +83,7 @@ def _whole_need(assessment: Assessment, links: Sequence[ReplicationLink]) -> Mes
     if traffic.route is None or not is_carried:
         return None
     rate = estimated_rate_text(whole_need_mbit(design, traffic.route))
-    return msg("This is the storage's part of the {rate} that one route must carry.", rate=rate)
+    return msg("This is the storage's part of the {rate} that a single link must be able to carry.", rate=rate)
 
 
 def _number(value: float, digits: int = 2) -> Decimal:

@@ -30,7 +30,7 @@ _FIBRE_CHANNEL = msg_in("circuit", "Fibre Channel")
 _LAYER_2 = msg_in("circuit", "Ethernet layer 2")
 _ROUTED = msg_in("circuit", "routed IP")
 _ANY_ETHERNET = msg_in("circuit", "Ethernet (layer 2 or routed)")
-_FCIP = msg("Fibre Channel crosses between the sites over IP, through the FCIP gateways in the bill.")
+_FCIP = msg("Fibre Channel crosses between the sites over IP, through the FCIP gateways in the bill of materials.")
 
 
 class CircuitOrder(Struct, frozen=True):
@@ -82,7 +82,10 @@ def order_sentences(design: Design, orders: Sequence[CircuitOrder]) -> Iterator[
         else:
             yield msg("New: {item}", item=text) if any(order.owned for order in orders) else text
     if mtu := max((order.mtu for order in orders), default=0):
-        yield msg("Layer 2 must carry tagged IP packets of {mtu} bytes, LACP and spanning tree.", mtu=str(mtu))
+        yield msg(
+            "The layer 2 circuits must pass VLAN tags, LACP and spanning tree, and allow an IP MTU of {mtu} bytes.",
+            mtu=str(mtu),
+        )
     if fcip_gateways(design) and any(order.kind == _ANY_ETHERNET for order in orders):
         yield _FCIP
 

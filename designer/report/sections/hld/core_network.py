@@ -202,7 +202,7 @@ def _no_bridging(design: Design) -> Message | None:
 def _routing(design: Design) -> Iterator[_Row]:
     if networks := routed_by(design, Router.CORE):
         names = networks_text(design, networks)
-        at_each = msg("A router at each site for {networks}.", networks=names)
+        at_each = msg("Each site needs a router for {networks}.", networks=names)
         yield msg("Gateways"), msg("A router for {networks}.", networks=names) if design.is_single_site else at_each
     if behind := [network for network in routed_by(design, Router.SWITCHES) if network.gateway]:
         text = msg(
@@ -244,7 +244,8 @@ def _witness_and_mediator(design: Design) -> Iterator[_Row]:
             msg("Through the uplinks.")
             if design.is_single_site
             else msg(
-                "Access from {sites} must use local uplinks, so that it still works when all inter-site links are cut.",
+                "The paths from {sites} must use each site's own uplinks, so that they still work when all inter-site "
+                "links are cut.",
                 sites=sites,
             ),
         )

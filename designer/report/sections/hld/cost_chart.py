@@ -19,7 +19,7 @@ def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
     if not reference.total.amount or not variants or evidence.today is not None:
         return ()
     caption = msg(
-        "Where the money goes {period}, in per cent of the cost of {label}",
+        "Where the money goes {period}, as a percentage of the total cost of variant {label}",
         period=msg_n("over {n} year", "over {n} years", reference.total.years),
         label=reference.design.label,
     )

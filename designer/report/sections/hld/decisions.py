@@ -241,7 +241,7 @@ def _witness_need(chosen: Assessment) -> Message | None:
     if SiteQuorum.WITH_WITNESS not in quorums:
         return None
     need = SiteText(
-        msg("The remaining site needs its vote to carry on without an administrator."),
+        msg("If one site is lost, the other needs the witness's vote to carry on without an administrator."),
         msg("If one rack is lost, the other needs the witness's vote to carry on without an administrator."),
     )
     return worded_for(need, chosen.design)

@@ -56,7 +56,7 @@ def how_it_works_chapter(evidence: Evidence) -> Section | None:
     if site_loss := play_site_loss(variant.assessment):
         moments.append(_site_is_lost(variant, site_loss))
         moments += _site_returns(variant, site_loss)
-    opening = msg("The pictures follow the design from a normal day through its main failures, one at a time.")
+    opening = msg("The pictures show the design on a normal day, and then after each of the main failures.")
     return Section(Chapter.HOW_IT_WORKS.heading, (Paragraph(opening, name="introduction"), *moments))
 
 
@@ -165,7 +165,13 @@ def _failback_result(variant: AnalysedDesign, failback: ActionResult | None) -> 
     pause = msg("The failback pauses a VM for up to {time}.", time=duration_text(pause_us))
     if pause_us <= failback.live_pause_us:
         return pause
-    return sentences(pause, msg("That is longer than a live migration, because the storage changes site too."))
+    return sentences(
+        pause,
+        msg(
+            "This pause is longer than in an ordinary live migration, because the storage also switches to the other "
+            "site."
+        ),
+    )
 
 
 def _recovery(variant: Assessment, failure: Effect, row_id: RowId) -> Recovery | None:

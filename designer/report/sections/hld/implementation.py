@@ -53,9 +53,9 @@ def implementation_section(variant: AnalysedDesign) -> Section | None:
     blocks: list[Block] = [Paragraph(opening, name="conclusion"), _phases_table(plan)]
     if moves:
         about_move = sentences(_window(len(moves)), _copy_rate(design), _too_large(moves), *_protection(design, moves))
-        blocks.append(Paragraph(about_move, label=msg("The move."), name="move"))
+        blocks.append(Paragraph(about_move, label=msg("Moving the VMs."), name="move"))
         blocks.append(_waves_table(design, all_waves))
-        blocks.append(Paragraph(_way_back(design), label=msg("The way back."), name="way-back"))
+        blocks.append(Paragraph(_way_back(design), label=msg("Rollback."), name="way-back"))
     return Section(Chapter.IMPLEMENTATION.heading, tuple(blocks))
 
 
@@ -147,8 +147,12 @@ def _copy_rate(design: Design) -> Message:
     copy_rate = copy_mbit(design)
     rate = rate_text(copy_rate)
     if copy_rate < SOURCE_MBIT:
-        return msg("The times are for copying whole disks at the {rate} of a server's management network.", rate=rate)
-    return msg("The times are for copying whole disks at an assumed {rate}.", rate=rate)
+        return msg(
+            "The times in the table assume that whole disks are copied at {rate}, the speed of a server's management "
+            "network.",
+            rate=rate,
+        )
+    return msg("The times in the table assume that whole disks are copied at {rate}.", rate=rate)
 
 
 def _way_back(design: Design) -> Message:

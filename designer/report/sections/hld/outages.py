@@ -316,4 +316,4 @@ def _estimated(name: Message, tiers: Message | None, explanation: Message, recov
 
 def _with_means(downtime: Message, recovery: Recovery | None) -> Message:
     is_manual = recovery is not None and recovery.means is Means.MANUAL
-    return msg("{time}, manual", time=downtime) if is_manual else downtime
+    return msg("{time}, with manual recovery", time=downtime) if is_manual else downtime

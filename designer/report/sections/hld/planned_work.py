@@ -32,8 +32,8 @@ def _patching_text(variant: Assessment, table: RequirementTable) -> Message | No
     explanation = None
     if not patching.stopped and not patching.loses_quorum:
         explanation = msg(
-            "The servers are patched one at a time. The VMs of each first move to other servers while they run, and "
-            "return after its restart."
+            "The servers are patched one at a time. Before a server is patched, its running VMs move to other "
+            "servers. They return after the server has restarted."
         )
     waiting = (
         msg("The storage pool must finish resynchronizing before the next server is patched.")

@@ -58,7 +58,7 @@ def _prerequisites(assessment: Assessment) -> Prerequisites:
 def _total_text(cost: CostFigure | None) -> Message | None:
     """Return None while some parts lack a price, because the sum of the others would be taken for the whole."""
     if cost is None:
-        return msg("The bill has no prices, and is the basis for quotations.")
+        return msg("This bill of materials has no prices. Use it to ask suppliers for quotations.")
     if not cost.is_complete:
         return None
     amount = money_text(cost.total, cost.currency)

@@ -41,7 +41,7 @@ def route_traffic_table(assessment: Assessment) -> Table | None:
     note, needed_mbit = None, traffic.needed_mbit
     if traffic.route is not None:
         need = route_needs(design)[traffic.route.id]
-        caption, parts = msg("What one route must carry"), _on_route(assessment, need)
+        caption, parts = msg("The traffic that a single link must be able to carry"), _on_route(assessment, need)
         needed_mbit = whole_need_mbit(design, traffic.route)
         note = _route_rate_text(design, need, traffic.route, needed_mbit)
     elif design.replica is not None:
@@ -91,7 +91,10 @@ def bandwidth_need_text(design: Design) -> Message | None:
     if not design.vms or not traffic.needed_mbit:
         return None
     if traffic.route is not None:
-        return msg("One route must carry {rate}.", rate=estimated_rate_text(whole_need_mbit(design, traffic.route)))
+        return msg(
+            "A single link must be able to carry {rate} on its own.",
+            rate=estimated_rate_text(whole_need_mbit(design, traffic.route)),
+        )
     rate = estimated_rate_text(traffic.needed_mbit)
     if design.replica is not None:
         return msg("The WAN must carry {rate}.", rate=rate)
@@ -115,7 +118,10 @@ def _on_route(assessment: Assessment, need: RouteNeed) -> Iterator[Traffic]:
     yield msg("Availability groups"), msg("their writes in the busiest hour"), need.group_mbit
     count, vm_rate = len(vms_that_cross(design)), rate_text(design.cluster.requirements.planned_vm_traffic_mbit)
     vm_basis = msg_n(
-        "{rate} for {n} VM that can move", "{rate} for each of the {n} VMs that can move", count, rate=vm_rate
+        "{rate} for {n} VM that can run at the other site",
+        "{rate} for each of the {n} VMs that can run at the other site",
+        count,
+        rate=vm_rate,
     )
     yield msg("VMs"), _assumed(vm_basis) if VM_TRAFFIC.origin(design) is FactOrigin.DEFAULT else vm_basis, need.vm_mbit
     yield from beyond_steady_traffic(design, need)
@@ -149,7 +155,7 @@ def _mirrored_mib_s(assessment: Assessment) -> float:
 
 
 def _replication(mbit: float, peak_mib_s: float, *, is_assumed: bool) -> Traffic:
-    basis = msg("peak writes of {rate}, with margins", rate=throughput_text(peak_mib_s))
+    basis = msg("peak writes of {rate}, plus safety margins", rate=throughput_text(peak_mib_s))
     return msg("Replication"), _assumed(basis) if is_assumed else basis, mbit
 
 
@@ -165,7 +171,8 @@ def _route_rate_text(design: Design, need: RouteNeed, route: NetworkLink, needed
     """Explain a route that is slower than the need, or that is faster although the next lower rate would do."""
     if need.traffic_mbit <= route.rate_mbit < needed_mbit:
         return msg(
-            "The route has only {rate}. That carries the steady traffic, and leaves less than this for the rest.",
+            "The link has only {rate}. That is enough for the steady traffic, but the other traffic gets less than it "
+            "needs.",
             rate=rate_text(route.rate_mbit),
         )
     lower_mbit = next_lower_mbit(route.rate_mbit, ethernet_speeds(design))

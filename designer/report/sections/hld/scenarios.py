@@ -22,7 +22,9 @@ def scenarios_chapter(evidence: Evidence) -> Section | None:
     )
     if not sections:
         return None
-    opening = msg("A scenario follows the design through a series of events, and shows what each does to the VMs.")
+    opening = msg(
+        "A scenario is a series of events, such as a failure and its repair. It shows how each event affects the VMs."
+    )
     return Section(Chapter.SCENARIOS.heading, (Paragraph(opening, name="introduction"), *sections))
 
 

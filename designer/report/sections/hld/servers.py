@@ -75,7 +75,7 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     node_failures = survivors_after(design, FailureKind.NODE)
     one_node = msg("After a server failure")
     if on_site_headrooms(design):
-        at_site = SiteText(msg("After a server failure, at its site"), msg("In a rack that loses a server"))
+        at_site = SiteText(msg("At a site that loses a server"), msg("In a rack that loses a server"))
         one_node = at_site.in_document(design)
     whole = SiteText(msg("After a site failure"), msg("After a rack failure")).in_document(design)
     whole = msg("Standby, after failover") if replicated_vms(design) else whole

@@ -40,9 +40,7 @@ def vm_list_chapter(design: Design) -> Section | None:
 def _totals_text(vms: Sequence[VirtualMachine], tiers: Sequence[TierGroup]) -> Message:
     count = msg_n("The design covers {n} VM.", "The design covers {n} VMs.", len(vms))
     vcpus = msg_n("{n} vCPU", "{n} vCPUs", sum(vm.vcpus for vm in vms))
-    totals = msg(
-        "Together they have {vcpus} and start with {memory} of memory.", vcpus=vcpus, memory=_total_memory(vms)
-    )
+    totals = msg("Together they have {vcpus} and {memory} of startup memory.", vcpus=vcpus, memory=_total_memory(vms))
     used_mib = sum(vm.memory.used_mib for vm in vms)
     is_dynamic = used_mib != sum(vm.memory.startup_mib for vm in vms)
     used = msg("With Dynamic Memory, they use {memory} once they are running.", memory=memory_text(used_mib))

@@ -36,8 +36,8 @@ from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.evaluation.name_lists import named
 
 _AT_OWN_SITE = msg(
-    "The other servers miss its heartbeat, and the cluster restarts its VMs on those that remain at the same site. "
-    "For a VM this is like a power cut: it boots from its disk, and what it had saved is still there."
+    "The failed server stops sending heartbeats, so the cluster restarts that server's VMs elsewhere at the same "
+    "site. For a VM this is like a power cut: it boots from its disk, and what it had saved is still there."
 )
 _SERVER_RECOVERIES: dict[ServerRecovery, Message | SiteText] = {
     ServerRecovery.AT_OWN_SITE: SiteText(
@@ -59,12 +59,14 @@ _SERVER_RECOVERIES: dict[ServerRecovery, Message | SiteText] = {
     ),
     ServerRecovery.AT_BOTH_SITES: SiteText(
         msg(
-            "The other servers miss its heartbeat, and the cluster restarts its VMs. Some find room at their own site, "
-            "and the rest go to the other one. For a VM this is like a power cut: it boots from its disk."
+            "The failed server stops sending heartbeats, so the cluster restarts that server's VMs. Some find room at "
+            "their own site, and the rest go to the other one. For a VM this is like a power cut: it boots from its "
+            "disk."
         ),
         msg(
-            "The other servers miss its heartbeat, and the cluster restarts its VMs. Some find room in their own rack, "
-            "and the rest go to the other one. For a VM this is like a power cut: it boots from its disk."
+            "The failed server stops sending heartbeats, so the cluster restarts that server's VMs. Some find room in "
+            "their own rack, and the rest go to the other one. For a VM this is like a power cut: it boots from its "
+            "disk."
         ),
     ),
     ServerRecovery.FROM_REPLICAS: msg(

@@ -101,7 +101,7 @@ def _build(design: Design) -> ImplementationPhase:
 def _test(design: Design) -> ImplementationPhase:
     work = [msg("The supplier runs the tests on test VMs, and you check the results.")]
     if parts := _lost_parts(design):
-        work.append(msg("They cover the failure of {parts}.", parts=parts))
+        work.append(msg("The tests cover the failure of {parts}.", parts=parts))
     if _can_move_between_sites(design):
         rehearsal = SiteText(
             msg("A planned move to the other site and back is rehearsed."),

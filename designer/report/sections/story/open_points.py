@@ -101,7 +101,7 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
         match row.id, row.kind:
             case RowId.MEMORY, "squeezed":
                 yield msg(
-                    "After the worst single failure, the VMs fit only because Dynamic Memory gives them less memory."
+                    "After the worst single failure, all VMs can run only because Dynamic Memory shrinks their memory."
                 )
             case RowId.WINDOWS, "ended":
                 yield msg("Support for {version} has ended.", version=row.result)

@@ -28,10 +28,12 @@ OUTAGE, DATA_LOST = msg("Outage"), msg("Data lost")
 
 _TONES = {Harm.NONE: Tone.PLAIN, Harm.UNFINISHED: Tone.CAUTION, Harm.INTERRUPTED: Tone.CAUTION, Harm.DOWN: Tone.BAD}
 _REPAIR_KEEPS_DATA_NOTE = msg(
-    "What is repaired here still has its data. If it were destroyed, the outage and the loss could be greater."
+    "The scenario assumes that repaired equipment comes back with its data. If the equipment were destroyed, the "
+    "outage could be longer and more data could be lost."
 )
 _VOLUME_PAUSE_NOTE = msg(
-    "The VMs also pause while their storage changes site, which can take longer than the pause of a live migration."
+    "The VMs also pause while their storage switches to the other site. This pause can be longer than in an ordinary "
+    "live migration."
 )
 _MEANINGS = {
     ActionKind.DRAIN: msg("Draining a server moves its VMs to the others."),
@@ -80,14 +82,14 @@ def chart_caption(simulated: SimulatedScenario) -> Message:
 
 
 def table_caption(simulated: SimulatedScenario) -> Message:
-    return msg("{name}: each action in {label}", name=simulated.scenario.name, label=simulated.design.label)
+    return msg("{name}: step by step in variant {label}", name=simulated.scenario.name, label=simulated.design.label)
 
 
 def table_note(simulated: SimulatedScenario) -> Message:
     """Return the note that explains the table of actions to a reader who is no engineer."""
     kinds = {line.result.action.kind for line in simulated.lines}
     return sentences(
-        msg("The times hold for this one course of events, which need not be the worst case."),
+        msg("The times apply only to this scenario, which is not necessarily the worst case."),
         _REPAIR_KEEPS_DATA_NOTE if {ActionKind.FAIL, ActionKind.REPAIR} <= kinds else None,
         *(meaning for kind, meaning in _MEANINGS.items() if kind in kinds),
         _VOLUME_PAUSE_NOTE if _pauses_for_volumes(simulated) else None,
@@ -203,7 +205,7 @@ def _interruptions(simulated: SimulatedScenario, result: ActionResult) -> Iterat
         yield unconverged_clause(design, result.unconverged)
     elif result.protected_restarts:
         time = duration_text(_restart_outage_us(simulated, result))
-        yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.protected_restarts))
+        yield msg("{time} to restart {vms}", time=time, vms=_counted(design, result.protected_restarts))
     elif result.protected_outage_us and is_only_pause(design, result):
         yield stop_fact(design, result)
     elif result.protected_outage_us and not down:

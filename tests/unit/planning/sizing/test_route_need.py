@@ -73,9 +73,10 @@ def test_the_document_calls_the_vms_traffic_our_assumption_until_it_is_confirmed
     assumed = estate(vms=60)
     confirmed = with_vm_traffic(assumed, 10)
 
-    assert "10 Mbit/s for each of the 60 VMs that can move (assumed) | 600 Mbit/s" in explanation(assumed)
+    basis = "10 Mbit/s for each of the 60 VMs that can run at the other site"
+    assert f"{basis} (assumed) | 600 Mbit/s" in explanation(assumed)
     assert VM_TRAFFIC.origin(confirmed) is FactOrigin.STATED
-    assert "for each of the 60 VMs that can move | 600" in explanation(confirmed)
+    assert "for each of the 60 VMs that can run at the other site | 600" in explanation(confirmed)
 
 
 def test_vms_that_never_leave_the_primary_site_add_no_traffic():
@@ -85,7 +86,7 @@ def test_vms_that_never_leave_the_primary_site_add_no_traffic():
     design = design.evolve(vms=tuple(vm.evolve(kept_local=vm.id in staying) for vm in design.vms))
 
     assert need_of(design).vm_mbit == 50 * 10
-    assert "for each of the 50 VMs that can move (assumed) | 500" in explanation(design)
+    assert "for each of the 50 VMs that can run at the other site (assumed) | 500" in explanation(design)
 
 
 def test_a_busy_vm_gets_the_lowest_rate_at_which_it_converges():
@@ -93,7 +94,7 @@ def test_a_busy_vm_gets_the_lowest_rate_at_which_it_converges():
 
     assert (rates(design), need_of(design).busy_vm) == ({5000}, "erp")
     assert not found(design, "MG06")
-    assert "that erp needs to move with a short pause | 4,960 Mbit/s" in explanation(design)
+    assert "the VM erp would not migrate smoothly over a slower link | 4,960 Mbit/s" in explanation(design)
     assert rates(with_busy_vm(design, dirty_mib_s=10)) == {1000}
 
 

@@ -151,7 +151,7 @@ def test_harm_that_depends_on_a_race_says_so():
     evidence = gathered("active-active")
     rows = {row[0]: row[1] for table in tables(outages_chapter(evidence)) for row in table}
 
-    assert rows["all links between the sites"].endswith("only if the wrong site wins the race for the witness.")
+    assert rows["all links between the sites"].endswith("which site claims the witness's vote first.")
     assert "race" not in rows["both arrays"]
 
 

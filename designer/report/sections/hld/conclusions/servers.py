@@ -19,12 +19,13 @@ def servers_conclusion(assessment: Assessment) -> Message:
     if hardest is None:
         return msg("No server can take over the workload after a failure.")
     reserve = msg(
-        "A cluster needs spare capacity, because the servers that remain after a failure must run the stopped VMs "
-        "besides their own. The servers are therefore checked against the worst failure, and not against a normal day."
+        "A cluster needs spare capacity: after a failure, the remaining servers must run their own VMs and those of "
+        "the failed servers. We therefore check that the servers are large enough for the worst failure, not just for "
+        "a normal day."
     )
     if hardest.lost in design.node_ids:
         return sentences(reserve, msg("Memory is tightest after the failure of one server."))
     site_loss = SiteText(
-        msg("For their memory, that is the loss of a site."), msg("Memory is tightest after the loss of a rack.")
+        msg("Memory is tightest after the loss of a site."), msg("Memory is tightest after the loss of a rack.")
     )
     return sentences(reserve, site_loss.in_document(design))

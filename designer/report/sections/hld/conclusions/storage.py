@@ -18,8 +18,8 @@ from designer.model.array import ReplicationMode
 from designer.resilience.cluster.second_site import lacks_replication_path
 
 _SENT_BY_SERVERS = msg(
-    "Each volume is writable at one site at a time. The servers send its changes to the other site over the network, "
-    "so replication needs a running server at each site."
+    "Each volume is writable at only one site at a time. The servers send the changes to the other site over the "
+    "network, so replication needs a running server at each site."
 )
 _PRINCIPLES: dict[type[StorageKind] | None, Message] = {
     StorageReplica: _SENT_BY_SERVERS,

@@ -102,7 +102,7 @@ def test_that_all_vms_run_again_holds_for_todays_load(growth):
 
     detail = requirement_table(Assessment(design)).overall(RowId.THEN_SERVER).detail
 
-    assert ("not counting growth" in str(detail)) is bool(growth)
+    assert ("with today's workload" in str(detail)) is bool(growth)
 
 
 @pytest.mark.slow

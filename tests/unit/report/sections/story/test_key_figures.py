@@ -74,7 +74,7 @@ def test_without_a_price_the_servers_lead_and_the_votes_are_mentioned():
         "No data lost if a site is lost",
     ]
     assert "We recommend 2 servers in Praha and 1 in Kolín" in prose_of(summary)
-    assert "Microsoft advises equal sites" in prose_of(summary)
+    assert "Microsoft advises sites of equal size" in prose_of(summary)
     assert "quorum" not in prose_of(summary)
     assert "100 %" not in prose_of(summary)
     # Three risks, and the votes besides: they must not push out a failure that leaves every VM off.
