@@ -18,7 +18,7 @@ from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 
 SITE_SWITCH = SiteText(msg("A VM moves to the other site"), msg("A VM moves to the other rack"))
-_EVACUATION = SiteText(msg("Evacuating a site"), msg("Emptying a rack"))
+_EVACUATION = SiteText(msg("Evacuating a site"), msg("Evacuating a rack"))
 
 
 def site_switch_row(variant: Assessment) -> RequirementRow | None:

@@ -43,8 +43,9 @@ _SERVER_RECOVERIES: dict[ServerRecovery, Message | SiteText] = {
     ServerRecovery.AT_OWN_SITE: SiteText(
         _AT_OWN_SITE,
         msg(
-            "The other servers miss its heartbeat, and the cluster restarts its VMs on those that remain in the same "
-            "rack. For a VM this is like a power cut: it boots from its disk, and what it had saved is still there."
+            "The failed server stops sending heartbeats, so the cluster restarts that server's VMs elsewhere in the "
+            "same rack. For a VM this is like a power cut: it boots from its disk, and what it had saved is still "
+            "there."
         ),
     ),
     ServerRecovery.AT_OTHER_SITE: SiteText(
