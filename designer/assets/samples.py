@@ -1,4 +1,7 @@
-"""The sample projects and what each demonstrates."""
+"""The sample projects and what each demonstrates.
+
+An example is a whole project, which opens on its drawing. A lesson makes one point, and opens in Simulate.
+"""
 
 from msgspec import Struct
 
@@ -7,18 +10,43 @@ from designer.base.errors import UnknownElement
 from designer.base.texts import Message, msg
 
 
-class Sample(Struct, frozen=True):
-    """One shipped project or other file: its name without suffix, a title for lists, and what it demonstrates.
+class Lesson(Struct, frozen=True):
+    """The run that a lesson plays, and what is said at its end.
 
-    ``resource`` is the place among the resources of a file that is no project. ``caption`` is the line below the title
-    on the welcome page.
+    ``scenario`` is the id of a saved scenario, or the name of a standard one. ``conclusion`` says what prevents the
+    outcome, or, if the run ``ends_well``, what makes it good.
+    """
+
+    design: str
+    scenario: str
+    conclusion: Message
+    ends_well: bool = False
+
+
+class Sample(Struct, frozen=True):
+    """One shipped project or other file: its name without suffix, its title, and the explanation of what it shows.
+
+    ``resource`` is the place among the resources of a file that is no project. ``question`` is what the sample
+    answers, and heads its card on the welcome page.
     """
 
     name: str
     title: Message
     shows: Message
     resource: str = ""
-    caption: Message | None = None
+    question: Message | None = None
+    lesson: Lesson | None = None
+
+    @property
+    def heading(self) -> Message:
+        return self.question or self.title
+
+    @property
+    def label(self) -> Message:
+        """Its entry in the menu and the search, which also names its group."""
+        if self.lesson is None:
+            return msg("Example: {title}", title=self.title)
+        return msg("Lesson: {question}", question=self.heading)
 
     @property
     def is_project(self) -> bool:
@@ -36,8 +64,12 @@ class Sample(Struct, frozen=True):
 THREE_VARIANTS = Sample(
     "three-variants",
     msg("Three variants: 1+1, 2+1 or 2+2"),
-    msg("Ten VMs at two sites, on Windows Server 2025. 2+1 is the least costly variant that meets every target."),
-    caption=msg("Ten VMs on Windows Server 2025"),
+    msg(
+        "Ten VMs must survive the loss of a server or a site. 2+1 means two servers in Praha and one in Kolín. "
+        "It is the cheapest variant that meets all of the client's targets, because 1+1 cannot restart a VM at "
+        "its own site and 2+2 needs a fourth server."
+    ),
+    question=msg("How many servers does each site need?"),
 )
 """The sample that a newcomer sees first, and that the guided tour shows."""
 
@@ -45,97 +77,169 @@ ARTICLE = Sample(
     "article",
     msg("Hyper-V across two sites: 1+1, 2+2 or 2+1"),
     msg(
-        "The three variants considered for a real cluster. 1+1 fails over to the other site, 2+2 costs a fourth "
-        "server, and 2+1 is the compromise that relies on Dynamic Memory."
+        "These variants were considered for a real cluster on Windows Server 2008 R2. In 1+1, a failed server "
+        "sends its VMs to the other site, and 2+2 needs a fourth server. The client chose 2+1. If the primary "
+        "site is lost, an administrator starts all VMs on the one remaining server, with less memory."
     ),
-    caption=msg("SRDF/CE on Windows Server 2008 R2"),
+    question=msg("Why did a real client choose 2+1?"),
 )
 
-SAMPLES: tuple[Sample, ...] = (
+EXAMPLES: tuple[Sample, ...] = (
     THREE_VARIANTS,
     ARTICLE,
     Sample(
         "active-active",
         msg("Active-active arrays: 2+2, 3+3 or 4+2"),
         msg(
-            "120 VMs on four CSVs, on Windows Server 2025 and Pure ActiveCluster. An array failure only pauses I/O; "
-            "3+3 and 2+2 fail over automatically after the loss of either site, and 4+2 does not."
+            "120 VMs use two storage arrays, one at each site, that both serve the same data. If one array fails, "
+            "the VMs keep running. If either site is lost, 2+2 and 3+3 restart the VMs automatically. 4+2 needs an "
+            "administrator when the site with four servers is lost."
         ),
-        caption=msg("120 VMs on Pure ActiveCluster"),
+        question=msg("How do 120 VMs survive the loss of either site?"),
     ),
     Sample(
         "stretch-or-replicate",
         msg("Stretch or replicate"),
         msg(
-            "The same 120 VMs on a stretched cluster, on two clusters with Hyper-V Replica, and at one site. Hyper-V "
-            "Replica is the cheapest way to recover from the loss of a site within four hours."
+            "The same 120 VMs run on one cluster stretched across two sites, on two clusters with Hyper-V Replica, "
+            "or at a single site. The client's target is that production runs again within four hours of losing a "
+            "site. Two clusters are the cheapest variant that meets it. A single site would need days to restore "
+            "from backup."
         ),
-        caption=msg("With Hyper-V Replica, or without"),
+        question=msg("One cluster across both sites, or two clusters?"),
     ),
     Sample(
         "existing-cluster",
         msg("Improve a cluster that exists"),
         msg(
-            "A cluster that has grown over the years is recorded as Today. A variant made from it adds memory, moves "
-            "the witness and mirrors a volume, and its bill holds only the additions."
+            "Today is the client's cluster as it runs now. It would stop if the primary site were lost. The variant "
+            "Improved keeps its servers and arrays. It adds memory, moves the witness to the cloud and copies one "
+            "more volume to the other site, so that all VMs restart automatically. Its costs include only what is "
+            "added."
         ),
-        caption=msg("A review and a list of changes"),
+        question=msg("What should change in an existing cluster?"),
     ),
-    Sample(
-        "storage-replica",
-        msg("Storage Replica: 2+2"),
-        msg(
-            "On Windows Server 2025, the servers replicate two CSVs in opposite directions. A VM that migrates to the "
-            "other site leaves its CSV behind; moving the CSV reverses replication."
-        ),
-        caption=msg("Replication in both directions"),
-    ),
-    Sample(
-        "s2d-campus",
-        msg("Storage Spaces Direct campus: 1+1 or 2+2"),
-        msg(
-            "Two racks without arrays, on Windows Server 2025. Both variants survive the loss of a rack, but only 2+2 "
-            "with four copies still has mirrored data afterwards."
-        ),
-        caption=msg("Two racks without arrays"),
-    ),
+)
+
+LESSONS: tuple[Sample, ...] = (
     Sample(
         "quorum",
         msg("Votes and a witness at a third site"),
         msg(
-            "Four clusters with a file share at a third site. In 1+1 and 2+2 the share makes failover automatic; in "
-            "2+1 it makes things worse, until one primary server gives up its vote."
+            "A cluster runs only while it has more than half of its votes, which is called quorum. Here each of the "
+            "three servers has a vote, and so has the witness, a file share at a third site. The primary site is "
+            "about to fail, and two of the four votes with it."
         ),
-        caption=msg("Why a 2+1 needs care"),
-    ),
-    Sample(
-        "rolling-disaster",
-        msg("A rolling disaster"),
-        msg(
-            "Replication stops first and the site fails ten minutes later. The replica is stale by then, so there is "
-            "no automatic failover; the same failures at one instant would fail over."
+        question=msg("Why can a healthy site fail to take over?"),
+        lesson=Lesson(
+            "two-plus-one-share",
+            "site-loss",
+            msg(
+                "Take away the vote of server P2, as the variant “2+1, share, no vote for P2” does. S1 and the "
+                "witness then have two of three votes, and the VMs restart automatically. So they do in 1+1 and "
+                "2+2. The price is that both sites race for the witness if the one network link between them fails."
+            ),
         ),
-        caption=msg("First replication, then the site"),
     ),
     Sample(
         "lan-cut",
         msg("A LAN failure and the race for the witness"),
         msg(
-            "Only the inter-site LAN fails. With equal votes and a file share witness, both sites race for the "
-            "witness; 2+1 with Node Majority keeps quorum at the primary site without a race."
+            "Each site has one server, and one network link (LAN) joins them. When that link fails, neither server "
+            "knows whether the other still runs. Both race for the witness, a file share at a third site. The "
+            "winner carries on, and the loser leaves the cluster."
         ),
-        caption=msg("Which site keeps quorum"),
+        question=msg("Which site carries on if the link between them fails?"),
+        lesson=Lesson(
+            "one-plus-one",
+            "lan-cut",
+            msg(
+                "Add a second network link on a separate route, so that one failure cannot part the servers. Here "
+                "P1 won, but S1 could have won too, and the VMs would have had to restart. The variant 2+1 has no "
+                "witness and no race, but it needs an administrator when the primary site is lost."
+            ),
+        ),
+    ),
+    Sample(
+        "rolling-disaster",
+        msg("A rolling disaster"),
+        msg(
+            "The storage array at the primary site copies every write to the secondary site. First the link for "
+            "this replication fails, and the VMs keep running. Ten minutes later the primary site fails too. The "
+            "remaining copy lacks those ten minutes, so the cluster leaves the decision to an administrator."
+        ),
+        question=msg("What if replication stops before a site fails?"),
+        lesson=Lesson(
+            "two-plus-two",
+            "rolling-disaster",
+            msg(
+                "Treat stopped replication as an emergency: repair the link, and resume replication. If the copy "
+                "catches up before the site fails, the VMs restart automatically and lose no data. The same is true "
+                "if the site fails while replication still works, as in the scenario “The primary site at once”."
+            ),
+        ),
     ),
     Sample(
         "small-survivor",
         msg("A small surviving server"),
         msg(
-            "The secondary site's only server is small. With static memory, some VMs stay off after the primary site "
-            "fails; with Dynamic Memory they all start and run under memory pressure."
+            "Five VMs run on two servers at the primary site, and both servers are about to fail. The only server "
+            "at the secondary site, S1, has 16 GiB of memory. The VMs have static memory, which means that each "
+            "starts only if all of its memory is free. Together they need 23 GiB."
         ),
-        caption=msg("Static or Dynamic Memory"),
+        question=msg("Can one small server run all the VMs?"),
+        lesson=Lesson(
+            "static-memory",
+            "nodes-loss",
+            msg(
+                "Give S1 enough memory for all VMs, or use Dynamic Memory, which lets a VM start with a part of its "
+                "memory. In the variant “2+1, Dynamic Memory” all five VMs start on the same small server, "
+                "although they get less memory than they ask for."
+            ),
+        ),
+    ),
+    Sample(
+        "storage-replica",
+        msg("Storage Replica: 2+2"),
+        msg(
+            "Storage Replica, a part of Windows Server, copies each volume to the other site, but only the original "
+            "can be used. VM-01 is about to move to the secondary site while it runs. Its disk stays at the "
+            "primary site, so it then reads and writes across the link between the sites."
+        ),
+        question=msg("Does a VM's disk follow it to the other site?"),
+        lesson=Lesson(
+            "two-plus-two",
+            "live-migration",
+            msg(
+                "Move the whole volume to the secondary site, together with all the VMs that are stored on it. "
+                "Replication then changes direction, and no VM has to reach its disk across the link between the "
+                "sites."
+            ),
+        ),
+    ),
+    Sample(
+        "s2d-campus",
+        msg("Storage Spaces Direct campus: 1+1 or 2+2"),
+        msg(
+            "This cluster has no storage arrays. Storage Spaces Direct keeps the data on the drives of four "
+            "servers, which stand in two racks. Rack 1 is about to fail, with two of the servers and all their "
+            "drives."
+        ),
+        question=msg("How does the data survive the loss of a rack?"),
+        lesson=Lesson(
+            "two-plus-two",
+            "rack-loss",
+            msg(
+                "Each of the four servers holds a copy of the data, so two copies remain in rack 2, and the VMs "
+                "restart there automatically. The variant 1+1 also survives, but with a single copy, on one server "
+                "that has too little memory and too few processor cores to spare."
+            ),
+            ends_well=True,
+        ),
     ),
 )
+
+SAMPLES = (*EXAMPLES, *LESSONS)
 """In the order in which they are offered."""
 
 INVENTORY = Sample(
@@ -143,7 +247,6 @@ INVENTORY = Sample(
     msg("An inventory to import"),
     msg("A CSV list of 60 invented VMs in two clusters, for the sizing tutorial."),
     resource="inventories/inventory.csv",
-    caption=msg("A list of 60 VMs"),
 )
 
 PRICE_LIST = Sample(

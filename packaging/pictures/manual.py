@@ -101,7 +101,7 @@ def firm(user: User) -> None:
 
 def open_sample(user: User) -> None:
     user.click("sample:three-variants")
-    user.dismiss()
+    user.click("Close the explanation")
 
 
 def scroll_to(user: User, passage: str) -> None:

@@ -130,8 +130,7 @@ def change(user: User) -> None:
 
 
 def patch_night(user: User) -> None:
-    user.menu("Three variants: 1+1, 2+1 or 2+2")
-    user.dismiss()
+    user.menu("Example: Three variants: 1+1, 2+1 or 2+2")
     user.click("Simulate")
     user.click("Scenario")
     user.pick("Patch night")

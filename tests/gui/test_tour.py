@@ -128,7 +128,7 @@ def test_opening_the_sample_by_hand_takes_the_tour_on(shell: Shell, qtbot: QtBot
     window.pages.welcome.tour.click()
     assert window.tour.step == 0
 
-    window.pages.welcome.samples[0].click()
+    window.pages.welcome.examples[0].click()
 
     qtbot.waitUntil(lambda: window.tour.step == 1, timeout=_WAIT_MS)
 
@@ -179,7 +179,7 @@ def test_the_first_action_has_the_keyboard_at_the_start_and_after_the_tour(shell
     shell.open_all(())
     window = shell.shown.window
     qtbot.waitUntil(window.isActiveWindow)
-    first = window.pages.welcome.samples[0]
+    first = window.pages.welcome.examples[0]
     assert first.hasFocus()
 
     shell.offer_tour()

@@ -33,7 +33,7 @@ def test_the_page_fits_a_small_laptop_with_every_description_whole(qtbot, worksp
     window.resize(1366, 700)  # 768, less the title bar and the task bar
     window.show()
     page = window.pages.welcome
-    qtbot.waitUntil(lambda: all(card.findChild(DesignThumbnail) for card in page.samples))
+    qtbot.waitUntil(lambda: all(card.findChild(DesignThumbnail) for card in page.examples))
     qtbot.wait(1)
 
     area = page.findChild(QScrollArea)
@@ -44,8 +44,8 @@ def test_the_page_fits_a_small_laptop_with_every_description_whole(qtbot, worksp
 
 
 def test_arrows_and_space_choose_a_card(qtbot, page):
-    page.samples[0].setFocus()
-    qtbot.keyClick(page.samples[0], Qt.Key.Key_Up)
+    page.examples[0].setFocus()
+    qtbot.keyClick(page.examples[0], Qt.Key.Key_Up)
     with qtbot.waitSignal(page.new_requested) as asked:
         qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Space)
 
@@ -61,15 +61,16 @@ def test_the_arrows_reach_every_card_and_tab_the_recent_projects(qtbot, with_rec
         qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Right)
     assert reached == set(page.findChildren(DesignCard))
 
-    page.samples[2].setFocus()  # the last of the first row
-    for _ in range(3):
+    page.examples[0].setFocus()
+    for _ in range(2):
         qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Down)
-    assert page.samples[-1].hasFocus()
+    assert page.lessons[0].hasFocus()
+    page.examples[-1].setFocus()
     qtbot.keyClick(page.focusWidget(), Qt.Key.Key_Tab)
     assert page.recent.hasFocus()
 
 
-def test_every_sample_gets_its_picture_after_the_first_paint(qtbot, context):
+def test_every_example_gets_its_picture_after_the_first_paint(qtbot, context):
     page = WelcomePage(context)
     qtbot.addWidget(page)
     page.resize(1280, 800)
@@ -77,13 +78,14 @@ def test_every_sample_gets_its_picture_after_the_first_paint(qtbot, context):
     page.grab()
     assert page.findChildren(DesignThumbnail) == []
 
-    qtbot.waitUntil(lambda: all(card.findChild(DesignThumbnail) for card in page.samples))
+    qtbot.waitUntil(lambda: all(card.findChild(DesignThumbnail) for card in page.examples))
+    assert not any(card.findChild(DesignThumbnail) for card in page.lessons)
     page.hide()
 
 
 def test_every_sample_has_a_card_that_asks_for_it(qtbot, page):
     asked = recorded(page.sample_requested)
-    for card in page.samples:
+    for card in (*page.examples, *page.lessons):
         qtbot.mouseClick(card, Qt.MouseButton.LeftButton)
 
     assert asked == [sample.name for sample in SAMPLES]

@@ -49,6 +49,7 @@ from designer.planning.labels import distinguished
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, usual_choice
 from tests.support.blueprints import built
+from tests.support.sample_translations import SINGLE_SERVER
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.today import edited
 
@@ -81,13 +82,19 @@ class _Sample:
         self._czech[text[0]] = text[1]
         return text[0]
 
-    def design(self, blueprint: Blueprint, description: _Text, targets: Targets = _NO_DATA_LOST) -> None:
+    def design(
+        self,
+        blueprint: Blueprint,
+        description: _Text,
+        targets: Targets = _NO_DATA_LOST,
+        waivers: tuple[Waiver, ...] = (),
+    ) -> None:
         design = built(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
         is_replicated_by_nodes = blueprint.storage.product is STORAGE_REPLICA
         layout = NetworkLayout.SEPARATE_STORAGE if is_replicated_by_nodes else suitable_layout(design)
         design = generate(with_stated_growth(with_network(design, layout)))
         cluster = design.cluster.evolve(targets=targets, name_services_outside=True)
-        self.add(design.evolve(cluster=cluster), description)
+        self.add(design.evolve(cluster=cluster, waivers=waivers), description)
 
     def add(self, design: Design, description: _Text) -> None:
         self._designs.append(design.evolve(description=self.text(description)))
@@ -664,7 +671,8 @@ def s2d_campus() -> Project:
     ):
         storage = replace(usual_choice(S2D_CAMPUS, nodes, nodes), volumes=2 * nodes)
         racks = Blueprint(nodes, nodes, WitnessPlace.CLOUD, vms=22, storage=storage, distance_km=1)
-        made.design(replace(racks, node_size=node_sizes(Era.W2025)[0]), description)
+        waivers = (made.waiver("CL06", SINGLE_SERVER),) if nodes == 1 else ()
+        made.design(replace(racks, node_size=node_sizes(Era.W2025)[0]), description, waivers=waivers)
     made.failure("rack-loss", ("Loss of rack 1", "Ztráta racku 1"), "site:site-p")
     made.failure("link-cut", ("Link between the racks cut", "Přerušení linky mezi racky"), _BOTH_ROUTES)
     made.requirements(

@@ -49,7 +49,7 @@ from tests.support.current_samples import (
     with_stated_growth,
 )
 from tests.support.sample_texts import with_texts
-from tests.support.sample_translations import CZECH
+from tests.support.sample_translations import CZECH, SINGLE_SERVER
 
 GIB = 1024
 FOLDER = Path(__file__).resolve().parents[2] / "samples"
@@ -417,7 +417,9 @@ def quorum() -> Project:
 
 def rolling_disaster() -> Project:
     """2+2 with a share, so that nothing but the state of the pairs stops the takeover."""
-    design = _variant(Blueprint(2, 2, WitnessPlace.THIRD, vms=4), "two-plus-two", "2+2 with share")
+    design = with_second_lan_link(
+        _variant(Blueprint(2, 2, WitnessPlace.THIRD, vms=4), "two-plus-two", "2+2 with share")
+    )
     return _project(
         "rolling-disaster",
         designs=(design,),
@@ -479,7 +481,7 @@ def small_survivor() -> Project:
                 "Both primary servers lost",
                 None,
                 (("nodes:site-p", 0),),
-                "Without a witness an administrator forces quorum on S1; its memory then decides which VMs start.",
+                "S1 keeps quorum with the witness, and its memory decides which VMs start.",
             ),
         ),
     )
@@ -496,11 +498,19 @@ _SURVIVOR_VMS: tuple[tuple[str, int, int, int, int, int], ...] = (
 
 
 def _survivor_design(design_id: str, label: str, *, dynamic: bool) -> Design:
-    design = _variant(
-        Blueprint(2, 1, vms=len(_SURVIVOR_VMS), node_memory_mib=48 * GIB, secondary_memory_mib=16 * GIB),
-        design_id,
-        label,
+    """The votes and the links allow an automatic failover, so that nothing but memory is in its way."""
+    blueprint = Blueprint(
+        2,
+        1,
+        WitnessPlace.THIRD,
+        ("p2",),
+        vms=len(_SURVIVOR_VMS),
+        node_memory_mib=48 * GIB,
+        secondary_memory_mib=16 * GIB,
     )
+    design = with_second_lan_link(_variant(blueprint, design_id, label))
+    # With two sockets, half of S1's memory would be too little for sql-01.
+    design = design.evolve(nodes=tuple(node.evolve(sockets=1) if node.id == "s1" else node for node in design.nodes))
     vms = tuple(
         vm.evolve(
             name=name,
@@ -518,7 +528,17 @@ def _survivor_design(design_id: str, label: str, *, dynamic: bool) -> Design:
 
 
 def _variant(blueprint: Blueprint, design_id: str, label: str) -> Design:
-    return with_stated_growth(built(blueprint)).evolve(id=design_id, label=label)
+    """A lesson about 1+1 or 2+1 accepts that a site has a single server."""
+    waivers = ()
+    if blueprint.secondary == 1:
+        rule = "CL06" if blueprint.primary == 1 else "CL05"
+        waivers = (Waiver(rule=rule, reason=SINGLE_SERVER[0]),)
+    return with_stated_growth(built(blueprint)).evolve(id=design_id, label=label, waivers=waivers)
+
+
+def with_second_lan_link(design: Design) -> Design:
+    (link,) = design.network_links
+    return design.evolve(network_links=(link, link.evolve(id=f"{LAN}-b", name="LAN B")))
 
 
 def _project(name: str, **fields: object) -> Project:

@@ -1,5 +1,9 @@
 """What the documents of the samples say in Czech instead of the projects' own texts."""
 
+SINGLE_SERVER = (
+    "The single server is deliberate, for comparison.",
+    "Jediný server je zde záměrně, pro srovnání.",
+)
 CZECH: dict[str, tuple[tuple[str, str], ...]] = {
     "article": (
         ("Hyper-V cluster over two sites", "Cluster Hyper-V ve dvou lokalitách"),
@@ -147,6 +151,7 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ),
     ),
     "quorum": (
+        SINGLE_SERVER,
         ("Votes and a witness at a third site", "Hlasy a witness ve třetí lokalitě"),
         ("1+1 with share", "1+1 s witness"),
         ("2+1 with share", "2+1 s witness"),
@@ -162,6 +167,7 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ("2+2 with share", "2+2 s witness"),
     ),
     "lan-cut": (
+        SINGLE_SERVER,
         ("A LAN failure and the race for the witness", "Výpadek LAN a souboj o witness"),
         ("1+1 with share", "1+1 s witness"),
         ("2+1, node majority", "2+1, většina serverů"),
@@ -171,6 +177,7 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ),
     ),
     "small-survivor": (
+        SINGLE_SERVER,
         ("A small surviving server", "Malý zbylý server"),
         ("2+1, static memory", "2+1, statická paměť"),
         ("2+1, Dynamic Memory", "2+1, Dynamic Memory"),

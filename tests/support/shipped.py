@@ -7,9 +7,12 @@ from designer.base.texts import ENGLISH
 from designer.comparison.compare import Comparison, compare
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
+from designer.model.layout import Layout
+from designer.model.policy import QuorumMode
 from designer.model.project import Project
 from designer.persistence.codec import decode
 from designer.report.evidence import Evidence
+from tests.support.designs import with_settings
 from tests.support.documents import gather
 
 _MANY_VMS = 100
@@ -28,6 +31,19 @@ def article_with_open_error() -> Project:
         waivers = tuple(waiver for waiver in design.waivers if waiver.rule != "ST01")
         project = project.with_design(design.evolve(waivers=waivers))
     return project
+
+
+def with_node_majority(design: Design) -> Design:
+    """Give every node of a lesson's variant a vote, and take away the witness with its site, and the second link."""
+    design = design.evolve(
+        sites=design.sites[:2],
+        nodes=tuple(node.evolve(votes=1) for node in design.nodes),
+        network_links=design.network_links[:1],
+        witness=None,
+        witness_paths=(),
+        layout=Layout(),
+    )
+    return with_settings(design, "quorum", mode=QuorumMode.NODE_MAJORITY)
 
 
 @cache

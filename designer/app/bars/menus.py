@@ -14,7 +14,7 @@ from designer.app.commands.mnemonics import MnemonicMenu, shown, with_mnemonics
 from designer.app.formatting.descriptions import icon_of
 from designer.app.formatting.panel_names import PANELS
 from designer.app.services.context import AppContext
-from designer.assets.samples import SAMPLES
+from designer.assets.samples import EXAMPLES, LESSONS
 from designer.base.texts import Message, msg, msg_in
 from designer.model.design import Element
 from designer.model.node import Node
@@ -248,9 +248,10 @@ class Menus(QWidget):
 
     def _samples(self) -> QMenu:
         menu = self._menu(msg("Open sample"))
-        for sample in SAMPLES:
-            action = menu.addAction(self._context.text(sample.title))
-            action.setData(sample.name)
+        for group in (EXAMPLES, LESSONS):
+            menu.addSeparator()  # Qt hides the one at the top
+            for sample in group:
+                menu.addAction(self._context.text(sample.label)).setData(sample.name)
         menu.triggered.connect(self._choose_sample)
         return menu
 

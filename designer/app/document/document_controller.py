@@ -27,6 +27,7 @@ from PySide6.QtCore import QObject, Signal
 from designer.analysis.finding import Finding
 from designer.app.document.clipboard import LastCut
 from designer.app.document.hardware_notices import hardware_notice
+from designer.app.document.open_sample import OpenSample
 from designer.app.document.pending_edit import PendingEdit
 from designer.app.services.notices import Notice, notice_of
 from designer.base.errors import DesignerError
@@ -125,8 +126,8 @@ class DocumentController(QObject):
         super().__init__(parent)
         self._session = Session(project or Project())
         self._path: Path | None = None
-        self.is_sample = False
-        """Whether the document is a sample that has not been saved as a file."""
+        self.sample: OpenSample | None = None
+        """Set while the document is a sample that has not been saved as a file."""
         self._is_open = project is not None
         self._design_id = _first_design(self._session.project)
         self._selection: tuple[str, ...] = ()
@@ -318,14 +319,17 @@ class DocumentController(QObject):
 
     # The document as a whole
 
-    def adopt(self, project: Project, path: Path | None, *, is_clean: bool = True) -> None:
-        """Replace the document. ``is_clean=False`` marks it as unsaved."""
+    def adopt(
+        self, project: Project, path: Path | None, *, is_clean: bool = True, sample: OpenSample | None = None
+    ) -> None:
+        """Replace the document. ``is_clean=False`` marks it as unsaved. A lesson opens on its own variant."""
         self._session = Session(project, saved=is_clean)
         self.open_field.draft = None
         self.last_cut.forget()
         self._is_open = True
-        self._path, self.is_sample = path, False
-        self._design_id = self._written_for_id = _first_design(project)
+        self._path, self.sample = path, sample
+        lesson = None if sample is None else sample.about.lesson
+        self._design_id = self._written_for_id = _first_design(project) if lesson is None else lesson.design
         self._selection = ()
         self._judgement = CheckResult(self._design_id, is_stale=bool(self._design_id))
         self._timeline = None
@@ -340,7 +344,7 @@ class DocumentController(QObject):
         """Mark the document as saved to ``path``."""
         self._session.mark_saved()
         if path != self._path:
-            self._path, self.is_sample = path, False
+            self._path, self.sample = path, None
             self.path_changed.emit(path)
         self.history_changed.emit(self.history_state())
 

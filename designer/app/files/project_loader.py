@@ -10,16 +10,16 @@ from msgspec import Struct
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_names import plain_stem
 from designer.app.document.first_ranked import show_first_ranked
+from designer.app.document.open_sample import OpenSample
 from designer.app.document.window_part import WindowPart
 from designer.app.files.external_changes import ExternalChanges
 from designer.app.files.project_saver import ProjectSaver, add_to_recent
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
-from designer.assets.loader import sample_bytes
-from designer.assets.samples import SAMPLES
+from designer.assets.samples import sample
 from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.editing.commands.templates import LoadTemplate
@@ -134,15 +134,13 @@ class ProjectLoader(WindowPart):
 
     def _load_sample(self, name: str) -> None:
         try:
-            project = decode(sample_bytes(name), name)
+            about = sample(name)
+            project = decode(about.content, name)
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return
-        self._controller.adopt(project, None)
-        self._controller.is_sample = True
-        summary = next((sample.shows for sample in SAMPLES if sample.name == name), None)
-        if summary is not None:
-            self._controller.notify(Notice(summary, NoticeSeverity.INFO))
+        self._controller.adopt(project, None, sample=OpenSample(about, project))
+        self._controller.set_mode(Mode.DESIGN if about.lesson is None else Mode.SIMULATE)
 
     def _load_recovered(self, work: Recoverable) -> None:
         """Attach the work to its file, unless saving would overwrite later changes to that file."""

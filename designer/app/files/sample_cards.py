@@ -1,4 +1,4 @@
-"""The samples of the welcome page, each as a card with its picture."""
+"""The cards of the samples on the welcome page. Each is headed by the question that its sample answers."""
 
 from PySide6.QtCore import QTimer
 from PySide6.QtGui import QPaintEvent
@@ -6,22 +6,26 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.layouts import column
 from designer.app.services.context import AppContext
-from designer.app.widgets.design_card import DesignCard, DesignThumbnail, icon_picture, variants_picture
-from designer.assets.samples import THREE_VARIANTS, Sample
+from designer.app.widgets.design_card import DesignCard, variants_picture
+from designer.assets.samples import EXAMPLES, Sample
 from designer.base.errors import DesignerError
 from designer.persistence.codec import decode
 
 
 def sample_card(context: AppContext, sample: Sample) -> DesignCard:
-    picture = SamplePicture(context, sample) if sample.is_project else icon_picture(context, "file-import")
-    card = DesignCard(context, sample.title, sample.caption or "", picture)
+    """Make the card of an example, with a picture and its title, or the small card of a lesson or a file."""
+    if sample in EXAMPLES:
+        card = DesignCard(context, sample.heading, sample.title, SamplePicture(context, sample))
+    else:
+        card = DesignCard(context, sample.heading)
     card.setObjectName(f"sample:{sample.name}")
-    card.setToolTip(context.text(sample.shows))
+    if not sample.is_project:
+        card.setToolTip(context.text(sample.shows))
     return card
 
 
 class SamplePicture(QWidget):
-    """A sample's miniature.
+    """The miniatures of an example's variants.
 
     It reads the sample only after its first paint, so that the welcome page appears at once.
     """
@@ -46,7 +50,4 @@ class SamplePicture(QWidget):
             project = decode(self._sample.content, self._sample.name)
         except DesignerError:
             return  # opening the sample says why
-        if self._sample is THREE_VARIANTS:
-            self._column.addWidget(variants_picture(self._context, project.designs, project.recommended))
-        elif (design := project.main_design()) is not None:
-            self._column.addWidget(DesignThumbnail(self._context, design))
+        self._column.addWidget(variants_picture(self._context, project.designs, project.recommended))

@@ -1,4 +1,4 @@
-"""The welcome page: three ways to begin, the samples, the recent projects and the recovery banner."""
+"""The welcome page: three ways to begin, the examples, the lessons, the recent projects and the recovery banner."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -40,7 +40,7 @@ from designer.app.widgets.parts import (
     section_head,
 )
 from designer.assets.loader import resource_path
-from designer.assets.samples import INVENTORY, SAMPLES
+from designer.assets.samples import EXAMPLES, INVENTORY, LESSONS, Sample
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.ink import Face, Role
 lazy from designer.app.dialogs.new_cluster import NewClusterDialog
@@ -49,7 +49,7 @@ _PATH = Qt.ItemDataRole.UserRole
 _FEW = 4
 """Up to this many recent projects, the filter is hidden until the user types."""
 _ENTER = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Enter})
-_SAMPLE_COLUMNS = 4
+_EXAMPLE_COLUMNS = 3
 _RECENT_WIDTH = 260
 _LARGEST_PAGE = (1760, 900)
 
@@ -112,9 +112,12 @@ class WelcomePage(QWidget):
         inside.setObjectName("modePage")
         head = self._build_head()
         starts = self._build_starts()
-        samples = column(section_head(context, msg("Samples")), grows(self._build_samples()), spacing=UNIT)
-        samples_and_recent = row(grows(samples, _SAMPLE_COLUMNS), grows(self._build_recent()), spacing=4 * UNIT)
-        body.setLayout(column(head, starts, grows(samples_and_recent), spacing=PADDING))
+        examples = column(section_head(context, msg("Example projects")), grows(self._build_examples()), spacing=UNIT)
+        examples_and_recent = row(grows(examples, 4), grows(self._build_recent()), spacing=4 * UNIT)
+        self.lessons = [self._sample_card(sample) for sample in LESSONS]
+        lesson_cards = row(*map(grows, self.lessons), spacing=PADDING)
+        lessons = column(section_head(context, msg("Lessons, step by step")), lesson_cards, spacing=UNIT)
+        body.setLayout(column(head, starts, grows(examples_and_recent), lessons, spacing=PADDING))
         for card in body.findChildren(DesignCard):
             card.installEventFilter(self)
         self._scroll.setWidget(inside)  # this shows the cards, and only a shown card takes the focus
@@ -122,9 +125,9 @@ class WelcomePage(QWidget):
         self.show_recent()
 
     def focus_default(self) -> None:
-        """Focus the first sample."""
+        """Focus the first example."""
         self.build()
-        self.samples[0].setFocus(Qt.FocusReason.OtherFocusReason)
+        self.examples[0].setFocus(Qt.FocusReason.OtherFocusReason)
 
     def set_recovered(self, name: str) -> None:
         """Show the recovery banner for ``name``; an empty name hides it."""
@@ -185,19 +188,18 @@ class WelcomePage(QWidget):
         self.generate.clicked.connect(self._generate)
         return row(grows(self.empty), grows(self.inventory), grows(self.generate), spacing=PADDING)
 
-    def _build_samples(self) -> QGridLayout:
-        self.samples = [sample_card(self._context, sample) for sample in SAMPLES]
-        for card, sample in zip(self.samples, SAMPLES, strict=True):
-            card.clicked.connect(partial(self.sample_requested.emit, sample.name))
-        self.sample_inventory = sample_card(self._context, INVENTORY)
-        inventory_path = str(resource_path(INVENTORY.resource))
-        self.sample_inventory.clicked.connect(partial(self.inventory_requested.emit, inventory_path))
+    def _sample_card(self, sample: Sample) -> DesignCard:
+        card = sample_card(self._context, sample)
+        card.clicked.connect(partial(self.sample_requested.emit, sample.name))
+        return card
 
-        # The first sample shows its three variants, and takes two cells for them.
-        cells = grid(spacing=(PADDING, PADDING), shares=(1,) * _SAMPLE_COLUMNS)
-        cells.addWidget(self.samples[0], 0, 0, 1, 2)
-        for cell, card in enumerate(self.samples[1:], start=2):
-            cells.addWidget(card, *divmod(cell, _SAMPLE_COLUMNS))
+    def _build_examples(self) -> QGridLayout:
+        self.examples = [self._sample_card(sample) for sample in EXAMPLES]
+        # The first example is the one to begin with, and takes two cells.
+        cells = grid(spacing=(PADDING, PADDING), shares=(1,) * _EXAMPLE_COLUMNS)
+        cells.addWidget(self.examples[0], 0, 0, 1, 2)
+        for cell, card in enumerate(self.examples[1:], start=2):
+            cells.addWidget(card, *divmod(cell, _EXAMPLE_COLUMNS))
         for line in range(cells.rowCount()):
             cells.setRowStretch(line, 1)
         return cells
@@ -225,6 +227,9 @@ class WelcomePage(QWidget):
         extend(
             panel.column, self.recent_filter, grows(self.recent), grows(self._no_recent), aligned(self.discarded, LEFT)
         )
+        self.sample_inventory = sample_card(self._context, INVENTORY)
+        inventory_path = str(resource_path(INVENTORY.resource))
+        self.sample_inventory.clicked.connect(partial(self.inventory_requested.emit, inventory_path))
         head = section_head(self._context, msg("Recent projects"))
         return column(head, grows(panel), self.sample_inventory, spacing=UNIT)
 
@@ -257,7 +262,7 @@ class WelcomePage(QWidget):
 
     def _move_between_cards(self, card: DesignCard, key: int) -> bool:
         """Left and Right follow the reading order, and Up and Down change the row."""
-        cards = [self.empty, self.inventory, self.generate, *self.samples, self.sample_inventory]
+        cards = [self.empty, self.inventory, self.generate, *self.examples, self.sample_inventory, *self.lessons]
         target: QWidget
         if key in {Qt.Key.Key_Left, Qt.Key.Key_Right}:
             step = 1 if key == Qt.Key.Key_Right else -1

@@ -38,6 +38,7 @@ class SidePanels(QObject):
         self, controller: DocumentController, context: AppContext, actions: ActionSet, window: QMainWindow
     ) -> None:
         super().__init__(window)
+        self._controller = controller
         self._context = context
         self._window = window
         self.each = LazyPanels(controller, context, actions, window)
@@ -53,6 +54,7 @@ class SidePanels(QObject):
         self.close_bottom = icon_button(context, "x", msg_in("action", "Close"), self._hide_bottom)
         self.tabs["bottom"].setCornerWidget(self.close_bottom)
         controller.document_opened.connect(self._hide_bottom)
+        controller.document_opened.connect(self._make_room_for_example)
         window.installEventFilter(self)
 
     def show(self, *, shown: bool) -> None:
@@ -123,6 +125,12 @@ class SidePanels(QObject):
 
     def _hide_bottom(self) -> None:
         self._set_open("bottom", is_open=False)
+
+    def _make_room_for_example(self) -> None:
+        """An example's explanation is in the right panel, so that opens even if the user had closed it."""
+        sample = self._controller.sample
+        if sample is not None and sample.about.lesson is None:
+            self._context.preferences.set_side_open("right", is_open=True)
 
     def _builders(self) -> dict[str, Callable[[], QWidget]]:
         return {

@@ -208,10 +208,10 @@ class SearchIndex(QObject):
 
     def _sample_entries(self) -> Iterator[PaletteEntry]:
         for sample in SAMPLES:
-            text = self._context.text(msg("Sample: {title}", title=sample.title))
-            search = folded(
-                " ".join((text, sample.name, *(translator(language).render(sample.title) for language in LANGUAGES)))
-            )
+            text = self._context.text(sample.label)
+            names = (msg("Samples"), sample.title, sample.heading)
+            translated = (translator(language).render(name) for name in names for language in LANGUAGES)
+            search = folded(" ".join((text, sample.name, *translated)))
             yield PaletteEntry(
                 text, search, partial(self.sample_wanted.emit, sample.name), icon=self._context.icon("book")
             )

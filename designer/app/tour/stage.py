@@ -55,7 +55,8 @@ class TourStage:
 
     def shows_sample(self) -> bool:
         """Whether the open project is the sample that the cards describe."""
-        return self._controller.is_sample and self._controller.project.title == THREE_VARIANTS.title.text
+        sample = self._controller.sample
+        return sample is not None and sample.about is THREE_VARIANTS
 
     def has_drawn_node(self) -> bool:
         """Whether the variants have more nodes than those of the sample."""

@@ -4,12 +4,12 @@ from collections.abc import Sequence
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QPen
-from PySide6.QtWidgets import QAbstractButton, QLabel, QSizePolicy, QWidget
+from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.qt_marks import paint, prepare
 from designer.app.layouts import column, container, gap, grows, row
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, RADIUS, UNIT, plain_label
+from designer.app.widgets.parts import PADDING, UNIT, hint_label, plain_label
 from designer.base.texts import Message
 from designer.drawing.diagram.thumbnail import thumbnail
 from designer.drawing.graphics.ink import Face, Role
@@ -17,17 +17,19 @@ from designer.model.design import Design
 
 _RADIUS = 8
 _LOWEST_PICTURE = 56
-_LARGE_ICON = 40
 _WIDTH_PER_HEIGHT = 3.0
 """A thumbnail is at most this wide for its height."""
 _LEAST_WIDTH_PER_HEIGHT = 1.6
 
 
 class DesignCard(QAbstractButton):
-    """A button with a title and a caption, below a picture that takes the spare height. No text is cut."""
+    """A button with a title and a caption, below a picture that takes the spare height. No text is cut.
+
+    Without a caption, it is a small card.
+    """
 
     def __init__(
-        self, context: AppContext, title: Message, caption: Message | str, picture: QWidget | None = None
+        self, context: AppContext, title: Message, caption: Message | str = "", picture: QWidget | None = None
     ) -> None:
         super().__init__()
         self._context = context
@@ -38,14 +40,15 @@ class DesignCard(QAbstractButton):
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         self.setAttribute(Qt.WidgetAttribute.WA_Hover)
-        description = plain_label(context, caption, points=9, role=Role.DIM, wrap=True)
-        if picture is None:
+        if not caption:
+            self.setLayout(column(plain_label(context, title, face=Face.MEDIUM, wrap=True), margins=(PADDING, 10)))
+        elif picture is None:
             heading = plain_label(context, title, points=12, face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
-            self.setLayout(column(heading, description, margins=(PADDING, 10), spacing=2))
+            self.setLayout(column(heading, hint_label(context, caption), margins=(PADDING, 10), spacing=2))
         else:
             heading = plain_label(context, title, face=Face.SEMIBOLD, wrap=True)
             picture.setMinimumHeight(_LOWEST_PICTURE)
-            parts = grows(picture), gap(UNIT), heading, description
+            parts = grows(picture), gap(UNIT), heading, hint_label(context, caption)
             self.setLayout(column(*parts, margins=(PADDING, PADDING, PADDING, 2 * UNIT), spacing=0))
         for part in self.findChildren(QWidget):
             part.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
@@ -83,15 +86,7 @@ def variants_picture(context: AppContext, designs: Sequence[Design], recommended
     columns = []
     for design in designs:
         role = Role.PRIMARY if design.id == recommended else Role.DIM
-        name = plain_label(context, design.label, face=Face.SEMIBOLD, role=role)
+        name = plain_label(context, design.label, points=9, face=Face.MEDIUM, role=role)
         name.setAlignment(Qt.AlignmentFlag.AlignHCenter)
         columns.append(grows(column(grows(DesignThumbnail(context, design)), name, spacing=UNIT)))
     return container(row(*columns, spacing=PADDING))
-
-
-def icon_picture(context: AppContext, icon: str) -> QLabel:
-    """Show a large icon on a tinted ground."""
-    picture = QLabel(pixmap=context.icons.pixmap(icon, Role.PRIMARY, _LARGE_ICON))
-    picture.setAlignment(Qt.AlignmentFlag.AlignCenter)
-    picture.setStyleSheet(f"background: #{context.ink[Role.PRIMARY_TINT]}; border-radius: {RADIUS}px;")
-    return picture

@@ -18,7 +18,7 @@ from tests.support.designs import changed, changed_all, with_settings
 from tests.support.operated_designs import operated_design
 from tests.support.restores import with_policy
 from tests.support.roles import with_role
-from tests.support.shipped import sample_project
+from tests.support.shipped import sample_project, with_node_majority
 from tests.support.tiers import TEST, tiered
 from tests.support.two_cluster_runs import two_clusters
 from tests.support.unstretched import single_site
@@ -90,7 +90,7 @@ _NAMED = {
         stretched("vplex-metro", 1, 1, spread=True), "timings", io_pause_ms=70_000
     ),
     "separate-networks": lambda: with_policy(stretched("activecluster", 2, 2, network=NetworkLayout.SEPARATE_ALL)),
-    "small-survivor": lambda: _sample("small-survivor", "static-memory"),
+    "small-survivor": lambda: with_node_majority(_sample("small-survivor", "static-memory")),
     "restored-tier": lambda: _with_room_for_restore(stretched("hyper-v-replica", 2, 2)),
     "iscsi": lambda: _sample("three-variants", "two-plus-one"),
 }

@@ -9,7 +9,7 @@ import pytest
 
 from designer.analysis.run import analyse
 from designer.assets.loader import sample_names
-from designer.assets.samples import SAMPLES, sample
+from designer.assets.samples import EXAMPLES, LESSONS, SAMPLES, sample
 from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
@@ -40,6 +40,8 @@ TWO_ROUTES = {
     "storage-replica",
     "s2d-campus",
     "stretch-or-replicate",
+    "rolling-disaster",
+    "small-survivor",
 }
 """The others have one LAN for everything (QU14)."""
 
@@ -73,8 +75,8 @@ EXPECTED: dict[tuple[str, str], set[str]] = {
     ("rolling-disaster", "two-plus-two"): set(),
     ("lan-cut", "one-plus-one"): {"CL06"},
     ("lan-cut", "two-plus-one"): {"QU04", "QU05", "CL05"},
-    ("small-survivor", "static-memory"): {"ME01", "ME04", "ME08", "QU04", "QU05", "CL05"},
-    ("small-survivor", "dynamic-memory"): {"ME02", "ME03", "ME08", "ME11", "QU04", "QU05", "CL05"},
+    ("small-survivor", "static-memory"): {"ME01", "ME04", "CL05"},
+    ("small-survivor", "dynamic-memory"): {"ME02", "ME03", "ME11", "CL05"},
 }
 
 
@@ -223,9 +225,30 @@ def test_article_leaves_no_error_or_warning_of_its_choice_open():
     assert any("forces quorum on S1" in str(finding.message) for finding in found if finding.waived)
 
 
-def test_no_variant_of_the_article_has_an_open_error():
-    for design in sample_project("article").designs:
+@pytest.mark.every_case
+@pytest.mark.parametrize("name", [example.name for example in EXAMPLES])
+def test_no_example_has_an_open_error_outside_today(name):
+    for design in sample_project(name).planned_designs:
         assert [finding.rule for finding in analyse(design) if finding.is_open_error] == []
+
+
+TAUGHT = {
+    "quorum": {"QU03", "QU04", "QU11", "QU14"},  # the votes, and the race that one link allows
+    "lan-cut": {"QU14", "QU04"},  # one link, and the manual failover of 2+1
+    "rolling-disaster": set(),
+    "small-survivor": {"ME01", "ME02", "ME04", "ME11"},  # too little memory
+    "storage-replica": set(),
+    "s2d-campus": {"ME11", "ME14"},  # the memory and cores of 1+1
+}
+"""The errors and warnings that each lesson's texts speak of."""
+
+
+@pytest.mark.parametrize("name", [lesson.name for lesson in LESSONS])
+def test_a_lesson_leaves_open_only_what_it_teaches_and_accepts_only_a_single_server(name):
+    found = [finding for design in sample_project(name).designs for finding in analyse(design)]
+
+    assert {finding.rule for finding in found if finding.severity != "info" and not finding.waived} == TAUGHT[name]
+    assert {finding.rule for finding in found if finding.waived} <= {"CL05", "CL06"}
 
 
 def test_every_part_of_the_large_sample_has_an_example_price():

@@ -8,8 +8,9 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.layouts import grows, row, stack
+from designer.app.layouts import column, grows, row, stack
 from designer.app.modes.simulate.animation_export import AnimationExport
+from designer.app.modes.simulate.lesson_band import LessonBand
 from designer.app.modes.simulate.operating.operator import Operator
 from designer.app.modes.simulate.playback import Playback
 from designer.app.modes.simulate.presented_run import PresentedRun
@@ -119,8 +120,11 @@ class SimulatePage(QWidget):
             self.run_scenario(assessed_failure(design, target))
 
     def focus_default(self) -> None:
-        """Set the focus so that Space plays the run, and the arrow keys go from step to step."""
-        self.column.focus_default()
+        """Set the focus so that Space plays the run, and the arrow keys go from step to step. A lesson focuses Next."""
+        if self.lesson.isHidden():
+            self.column.focus_default()
+        else:
+            self.lesson.next.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def copy_state_from(self, former: SimulatePage) -> None:
         """Copy the run and playback position from a window that is replaced after a language or theme change."""
@@ -208,18 +212,19 @@ class SimulatePage(QWidget):
         self.canvas = self.view.film_screen.canvas
         self.operator = Operator(self._context, self.view.film_screen, self.playback, self)
         self._stack = stack(self.message, self._waiting, self.view)
-        self.setLayout(row(self.column, grows(self._stack), spacing=1))
+        self.lesson = LessonBand(self._controller, self._context, self.playback)
+        self.setLayout(row(self.column, grows(column(self.lesson, grows(self._stack), spacing=0)), spacing=1))
 
     def _store_speed(self, speed: float) -> None:
         self._context.settings.playback_speed = speed
 
     def _connect(self) -> None:
-        column, menu, saving = self.column, self.column.line_menu, self.column.saving
-        column.chooser.chosen.connect(self.run_scenario)
-        column.lines.installEventFilter(self.view)
-        column.lines.events_link.clicked.connect(self.view.show_events)
-        column.suggested.clicked.connect(self._add_suggested)
-        column.then.clicked.connect(self.ask_next_action)
+        menu, saving = self.column.line_menu, self.column.saving
+        self.column.chooser.chosen.connect(self.run_scenario)
+        self.column.lines.installEventFilter(self.view)
+        self.column.lines.events_link.clicked.connect(self.view.show_events)
+        self.column.suggested.clicked.connect(self._add_suggested)
+        self.column.then.clicked.connect(self.ask_next_action)
         menu.deletion_asked.connect(self._delete_line)
         menu.insertion_asked.connect(self._ask_insertion)
         menu.start_chosen.connect(self._change_start)
@@ -229,7 +234,7 @@ class SimulatePage(QWidget):
         saving.retimed.connect(self._change_start_time)
         saving.all_variants.clicked.connect(self._ask_all_variants)
         self.playback.speed_changed.connect(self._store_speed)
-        self.view.focus_released.connect(column.focus_default)
+        self.view.focus_released.connect(self.column.focus_default)
         self.operator.chosen.connect(self.add_action)
         self.operator.inserted.connect(self._insert)
         self.view.status.failure_chosen.connect(self._add_failure)
@@ -465,6 +470,7 @@ class SimulatePage(QWidget):
         self.view.forget_run()
         self.operator.forget_run()
         self.column.forget_run()
+        self.lesson.forget_run()
         if self._request is not None:
             self.column.show_unplayed(self._request.design, self._request.scenario)
             self._name_scenario(self._request)
@@ -481,11 +487,14 @@ class SimulatePage(QWidget):
         self._name_scenario(request)
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
+        self.lesson.show_run(request)
         film = self.view.show_run(facts, request.scenario, notes, earlier=earlier)
         self.column.show_run(request.scenario, film, news.suggestion)
         self.operator.show_run(facts.design, facts.timeline)
         self.animation.offered = partial(Film, facts.design, facts.timeline, notes=notes), self.view.title
-        if focused is self.column.chooser.button or (focused is self.column.lines and not film.acts):
+        if not self.lesson.isHidden():
+            self.focus_default()
+        elif focused is self.column.chooser.button or (focused is self.column.lines and not film.acts):
             self.column.focus_default()
         elif request.place is None and (not self.column.isAncestorOf(focused) or focused.isHidden()):
             self.view.focus_default()
@@ -501,7 +510,7 @@ class SimulatePage(QWidget):
     def _follow_project(self) -> None:
         """List the variant's scenarios, and simulate again if the design has changed since the last attempt.
 
-        Until the user chooses a scenario, the chooser's first is loaded.
+        Until the user chooses a scenario, the chooser's first is loaded, or in a lesson its own.
         """
         design, request = self._controller.design, self._request
         if self._controller.mode is not Mode.SIMULATE:
@@ -521,6 +530,9 @@ class SimulatePage(QWidget):
             self._name_scenario(request)
         elif request is not None and self.is_chosen:
             self._compute(RunRequest(design, request.written))
+        elif (lesson := self.lesson.own_request()) is not None:
+            self.is_chosen = True
+            self._compute(RunRequest(design, lesson.scenario))
         elif self.column.chooser.offers:
             self._compute(RunRequest(design, self.column.chooser.offers[0].scenario))
         else:

@@ -10,6 +10,7 @@ from designer.app.document.document_controller import DocumentChange, DocumentCo
 from designer.app.layouts import LEFT, STRETCH, aligned, column, extend, scroll_area
 from designer.app.panels.findings.selection_findings import SelectionFindings
 from designer.app.panels.guide.design_summary import DesignSummary
+from designer.app.panels.guide.example_note import ExampleNote
 from designer.app.panels.guide.fabric_page import FabricPage
 from designer.app.panels.guide.failure_cards import FailureCards
 from designer.app.panels.properties.inspector import Inspector
@@ -43,18 +44,20 @@ class GuidePanel(QStackedWidget):
         self._controller = controller
         self._context = context
         self._inspector = inspector
+        self.example = ExampleNote(controller, context)
         self.failures = FailureCards(context)
         self.failures.setObjectName("failureCards")
         self.summary = DesignSummary(controller, context)
         self.settings = push_button(context, msg("All cluster settings…"), self._show_cluster_settings)
         self.add_network = push_button(context, msg("Add switches and VLANs"), self._add_network)
-        layout = column(self.failures, self.summary, margins=PADDING, spacing=4 * UNIT)
+        layout = column(self.example, self.failures, self.summary, margins=PADDING, spacing=4 * UNIT)
         for link in (self.add_network, self.settings):
             link.setProperty("kind", "link")
         extend(layout, aligned(self.add_network, LEFT), aligned(self.settings, LEFT), STRETCH)
         self.page = scroll_area(Scrolled(layout), sideways=True)
         self.page.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.addWidget(self.page)
+        self.example.follow_sample()
         self.addWidget(inspector)
         self.fabric = FabricPage(context)
         self.fabric.field_asked.connect(self._edit_field)

@@ -13,7 +13,7 @@ from designer.report.sections.capacity import capacity_section
 from designer.report.sections.requirements import requirements_table
 from tests.support.documents import gather, summary_section
 from tests.support.plain_texts import plain, text_of
-from tests.support.shipped import article_with_open_error, gathered
+from tests.support.shipped import article_with_open_error, gathered, sample_project, with_node_majority
 
 
 @pytest.mark.slow
@@ -22,7 +22,9 @@ def test_the_summary_names_no_rule_and_has_each_unmet_target_as_an_open_point():
 
     assert "SRDF/CE does not support these arrays" in text
     assert "ST01" not in text
-    missed = text_of(summary_section(gathered("small-survivor")))
+    survivor = sample_project("small-survivor")
+    survivor = survivor.evolve(designs=tuple(map(with_node_majority, survivor.designs)))
+    missed = text_of(summary_section(gather(survivor, ENGLISH, BundledRuler())))
     assert "A site is lost" in missed.partition("Open points")[2]
     assert "Memory after a site is lost" in missed.partition("Open points")[2]
 
