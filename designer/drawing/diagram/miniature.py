@@ -1,7 +1,8 @@
 """A design in miniature: two tinted sites, each with a stack of servers above its storage.
 
-Compare, the start page, the documents' options and the cards of "Simulate in all variants" all draw from here. Each takes
-the parts that it needs, and may put a label beside every server, such as its name or the number of its running VMs.
+Compare, the start page, the documents' options and the cards of "Simulate in all variants" all draw from here.
+Each takes the parts that it needs, and may put a label beside every server, such as its name or the number of its
+running VMs.
 """
 
 from collections.abc import Iterator, Sequence

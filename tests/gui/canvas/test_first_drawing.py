@@ -172,7 +172,7 @@ def test_what_is_not_drawn_yet_is_no_error_in_the_window(
     design = window.canvas.design
 
     assert Severity.ERROR in {finding.severity for finding in analyse(design)}
-    assert window.status.problems.text().startswith("4 steps left")  # storage, replication, mediator, witness
+    assert window.status.problems.text().startswith("4 design steps")  # storage, replication, mediator, witness
     assert not any(item.is_alarming for item in window.canvas.picture.items)
     assert [answer.tone for answer in if_this_fails(design)[:2]] == [None, None]
 

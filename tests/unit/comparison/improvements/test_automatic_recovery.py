@@ -48,7 +48,7 @@ def test_the_text_names_the_changes_the_gain_and_the_drawback():
     assert text.startswith(
         f"With {WITNESS} and no quorum vote for P2, variant 2+1 would recover from a lost site automatically, in"
     )
-    assert text.endswith("% more, and would cope worse with a failed link between the sites.")
+    assert text.endswith("% more. However, it would cope worse with a failed link between the sites.")
 
 
 def test_the_chosen_variant_is_improved_in_place_of_the_first():
