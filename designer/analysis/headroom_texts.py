@@ -31,7 +31,7 @@ def todays_load_note(design: Design) -> Message | None:
 
 def headroom_text(design: Design, room: Headroom) -> Message:
     """What is free after the loss, or what the VMs lack."""
-    pool, both = room.pool, msg("Memory headroom: {figures}.", figures=today_and_grown(room))
+    pool, both = room.pool, msg("The memory headroom is {figures}.", figures=today_and_grown(room))
     if not room.lost:
         return both
     lost, nodes, available = design.name_of(room.lost), named(design, pool.nodes), memory_text(pool.available_mib)
@@ -46,8 +46,8 @@ def headroom_text(design: Design, room: Headroom) -> Message:
         )
     elif pool.needed_mib <= pool.available_mib and not room.has_overflow:
         figures = msg(
-            "After the failure of {lost}, no memory stays free on {nodes}. The demand of the VMs fits ({needed} of "
-            "{available}) only because Dynamic Memory reduces their buffers.",
+            "After the failure of {lost}, no memory stays free on {nodes}. The VMs need {needed} of the {available} "
+            "available, and fit only because Dynamic Memory reduces their buffers.",
             lost=lost,
             nodes=nodes,
             needed=memory_text(pool.needed_mib),

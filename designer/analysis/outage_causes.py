@@ -87,7 +87,7 @@ def _of_lost_site(design: Design, verdict: Verdict, vm: VmVerdict) -> Cause | No
 
 _AT_ONE_SITE = {
     Cause.NO_NODE: msg("Plan to restore from backup on other servers."),
-    Cause.QUORUM: msg("Give the cluster a voting witness that does not fail with a server."),
+    Cause.QUORUM: msg("Give the cluster a voting witness that keeps working when a server fails."),
     Cause.NO_STORAGE: msg("Give every server redundant paths to the storage, and keep backups on separate storage."),
     Cause.MANUAL_FAILOVER: msg("Rehearse the manual failover."),
 }
@@ -116,8 +116,8 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
             return msg("Add a server at another site.")
         case Cause.QUORUM:
             return msg(
-                "Give every site a path to a voting witness at a third site, and assign the votes so that the "
-                "remaining servers keep a majority."
+                "Place a voting witness at a third site, and connect every site to it. Assign the votes so that the "
+                "servers that survive a failure keep a majority."
             )
         case Cause.MEMORY:
             return msg("Add memory to the servers that take over, or lower the VMs' startup memory.")
@@ -126,16 +126,21 @@ def _remedy(cause: Cause) -> Message:  # noqa: C901, PLR0911, PLR0912 - one retu
         case Cause.NO_OWNER:
             return msg("Add possible owners that survive this failure.")
         case Cause.NO_RESTART:
-            return msg("Let these roles start automatically, and allow failover in their threshold and restart action.")
+            return msg(
+                "Let these roles start automatically. Set their failover threshold and restart action so that they "
+                "can fail over."
+            )
         case Cause.TIMEOUT:
             return msg("Raise the resource's pending timeout above the time that it needs to come online.")
         case Cause.DOMINO:
-            return msg("Disable domino mode, unless an outage is preferred to unmirrored writes.")
+            return msg(
+                "Disable domino mode, unless you would rather stop the VMs than let them write without a second copy."
+            )
         case Cause.SHARED_STORAGE:
             return msg("Give VMs that share storage the same possible owners, or give each its own LUN.")
         case Cause.NO_STORAGE:
             return msg(
-                "Provide a second server, with a path to a current copy of the storage, that survives this failure."
+                "Provide a second server that survives this failure and can reach a current copy of the storage."
             )
         case Cause.NO_COPY:
             return msg("Connect the sites with a link that carries replication.")

@@ -74,7 +74,9 @@ def test_1_two_vms_cross_and_one_comes_back(play):
     assert nodes(run) == ["p1", "s2", *HOME[2:]]
     assert [run["pairs"][lun]["writable"] for lun in ("lun-01", "lun-02")] == ["array-p", "array-s"]
     assert run["outcome"] == "completed"
-    assert run["headline"].startswith("All VMs are running, 1 on another server. The longest pause was 8.8\u00a0s")
+    assert run["headline"].startswith(
+        "All VMs are running, 1 of them on another server. The longest pause was 8.8\u00a0s"
+    )
 
 
 def test_2_a_patched_node_stays_paused_until_it_is_resumed(play):
@@ -137,7 +139,8 @@ def test_7_a_drained_node_takes_no_vm_until_it_is_resumed(play):
     stopped = play("drain p1", "fail node:s1", design=design)
     assert stopped["outcome"] == "stopped"
     assert stopped["headline"].startswith(
-        "All VMs are down. The outage began with “Failure: server S1”. The servers that could take over are paused"
+        "All VMs are down. The outage began at the step “Failure: server S1”. The servers that could take over are "
+        "paused"
     )
 
     # Both arrays are up, so the storage fails over in 10 s.
@@ -184,7 +187,7 @@ def test_11_a_copy_that_is_being_resynchronized_cannot_take_over(play):
     assert of_actions(run, "vms_down")[:3] == [[], [], []]
     assert (run["actions"][-1]["refused"], run["actions"][-1]["vms_down"]) == (True, VMS)
     assert (run["outcome"], run["blackout_s"]) == ("stopped", None)
-    assert run["headline"].startswith("All VMs are down. The outage began with “Failure: Primary site”.")
+    assert run["headline"].startswith("All VMs are down. The outage began at the step “Failure: Primary site”.")
 
 
 def test_12_after_a_failback_the_other_site_can_be_lost(play):

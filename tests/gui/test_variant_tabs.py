@@ -89,7 +89,7 @@ def test_the_sites_swap_in_one_step_once_they_can_be_told_apart(open_window: Cal
     controller, reported = window._controller, []
     controller.noticed.connect(lambda notice: reported.append(str(notice.message)))
     window.actions_set.trigger("variant.swap_sites")
-    assert reported == ["Nothing tells the two sites apart yet. Name them first."]
+    assert reported == ["The two sites do not differ yet. Give them names first."]
     controller.run(RenameElement(controller.design_id, "site-s", "Brno"))
     before = controller.project
 

@@ -158,7 +158,7 @@ def test_the_vms_of_a_single_host_get_roles_with_its_second_node() -> None:
 
 @pytest.mark.every_case
 def test_one_site_takes_no_second() -> None:
-    with pytest.raises(EditRefused, match="has one site"):
+    with pytest.raises(EditRefused, match="can have only one site"):
         AddElement(DESIGN, ElementKind.SITE, wired=True).apply(drawn(3, 0))
 
 

@@ -64,7 +64,9 @@ def too_slow(design: Design) -> Iterator[Observation]:
             text = msg("No bandwidth is left between the sites for the daily backup.")
         if plan.job_sending_s > plan.load.reading_s:
             rate = rate_text(plan.job_mbit)
-            remedy = msg("Provide {rate} between the sites for the backup, beside any replication.", rate=rate)
+            remedy = msg(
+                "Provide {rate} between the sites for the backup, in addition to what replication needs.", rate=rate
+            )
         yield Observation((), text, remedy, _lateness(plan.job_s))
     if plan.copy and plan.daily_copy_s > plan.policy.copy_window_s:
         text = msg(
@@ -73,8 +75,11 @@ def too_slow(design: Design) -> Iterator[Observation]:
             window=_limit_text(plan.policy.copy_window_s),
         )
         if plan.daily_copy_s == inf:
-            text = msg("No bandwidth is left for the backup copy.")
-        remedy = msg("Provide {rate} for the copy, beside any replication.", rate=rate_text(plan.load.copy_need_mbit))
+            text = msg("No bandwidth is left for copying the backups to their second repository.")
+        remedy = msg(
+            "Provide {rate} for copying the backups, in addition to what replication needs.",
+            rate=rate_text(plan.load.copy_need_mbit),
+        )
         yield Observation((), text, remedy, _lateness(plan.daily_copy_s))
 
 
@@ -104,9 +109,9 @@ def misses_targets(design: Design) -> Iterator[Observation]:
         rpo_s = needed.targets.rpo_s
         missed = []
         if rto_s is not None and tier.least_s > rto_s:  # BK06 reports a wait that is not stated
-            missed.append(msg("The RTO is {time}.", time=_limit_text(rto_s)))
+            missed.append(msg("The restore time exceeds the RTO target of {time}.", time=_limit_text(rto_s)))
         if rpo_s is not None and tier.rpo_s > rpo_s:
-            missed.append(msg("The RPO is {time}.", time=_limit_text(rpo_s)))
+            missed.append(msg("The data loss exceeds the RPO target of {time}.", time=_limit_text(rpo_s)))
         if missed:
             remedy = msg("Replicate these VMs, speed up the restore, or change the targets.")
             yield Observation((needed.lost,), sentences(_restore_text(design, needed), *missed), remedy)
@@ -116,7 +121,10 @@ def no_room(design: Design) -> Iterator[Observation]:
     """BK06: a restore needs free memory and disk space, or else a stated wait for replacement hardware."""
     for needed in _needed_restores(design):
         if needed.restore.last.wait_s == inf:
-            remedy = msg("State the wait for replacement hardware, or keep memory and disk space free at another site.")
+            remedy = msg(
+                "Enter how long replacement hardware takes to arrive, or keep memory and disk space free at another "
+                "site."
+            )
             yield Observation((needed.lost,), _restore_text(design, needed), remedy)
 
 

@@ -83,7 +83,10 @@ def mixed_versions(design: Design) -> Iterator[Observation]:
     labels = tuple(facts(version).label for version in versions)
     remedy = msg("Install the same version on all servers.")
     if len(rolling_upgrades(versions[0], versions[-1])) == 1:
-        text = msg("The servers run {versions}. That is meant only for the time of a rolling upgrade.", versions=labels)
+        text = msg(
+            "The servers run {versions}. Mixed versions are meant to be used only during a rolling upgrade.",
+            versions=labels,
+        )
         yield Observation(ids(design.nodes), text, remedy, Severity.WARNING)
     else:
         text = msg(
@@ -216,8 +219,8 @@ def validation_not_passed(design: Design) -> Iterator[Observation]:
         yield Observation(
             ids(design.nodes),
             msg(
-                "Cluster validation skipped the storage tests, which is accepted only for multi-site clusters. This "
-                "is a single-site cluster, so it is not supported."
+                "Cluster validation skipped the storage tests. Only a multi-site cluster may skip them, so this "
+                "single-site cluster is not supported."
             ),
             msg("Run validation including the storage tests."),
         )
@@ -259,7 +262,10 @@ def _services_only_in(cluster: Design, design: Design) -> Iterator[Observation]:
                     msg("{what} run only as VMs of this cluster: {vms}.", what=what, vms=named(design, ids(serving))),
                     _start_without(cluster, witnesses)
                     if starts_alone
-                    else msg("After a full power failure the cluster needs them to start, and they need the cluster."),
+                    else msg(
+                        "After a full power failure, the cluster cannot start without these VMs, and they cannot "
+                        "start without the cluster."
+                    ),
                 ),
                 msg("Run at least one of them outside the cluster, on a separate server or a host's local disk."),
                 limit=first if starts_alone else None,
@@ -271,8 +277,8 @@ def _start_without(design: Design, dependent: set[WitnessKind]) -> Message:
     witness = design.witness
     if witness is not None and witness.kind in dependent and witness_vote_configured(design):
         return msg(
-            "After a full power failure, {witness} may be unreachable until they run, so the cluster starts only if "
-            "enough servers return to have quorum without the witness.",
+            "After a full power failure, {witness} may be unreachable until these VMs run. The cluster then starts "
+            "only if enough servers return to form a quorum without the witness.",
             witness=witness.name,
         )
     return msg(

@@ -20,8 +20,8 @@ def too_few_cores(design: Design) -> Iterator[Observation]:
     most = design.cluster.requirements.vcpus_per_core
     if most is not None and (load := worst_cpu_load(design)) and load.grown.vcpus_per_core > most:
         text = msg(
-            "In the worst case the VMs run on {nodes}, where the vCPUs per core reach {ratio}. The target is at "
-            "most {most}.",
+            "In the worst case, the VMs run on {nodes}. The number of vCPUs per core is then {ratio}, and the target "
+            "is at most {most}.",
             nodes=named(design, load.grown.nodes),
             ratio=after_growth(design, load.grown.ratio_text),
             most=Decimal(most, 2, keep_zeros=False),
@@ -29,7 +29,7 @@ def too_few_cores(design: Design) -> Iterator[Observation]:
         yield Observation(
             load.grown.nodes,
             sentences(text, not_counted_text(design, load.lost)),
-            msg("Use automatic values for the cores, add a server, or allow more vCPUs per core."),
+            msg("Let the program set the number of cores automatically, add a server, or allow more vCPUs per core."),
         )
 
 
@@ -40,7 +40,7 @@ def cores_below_use(design: Design) -> Iterator[Observation]:
         yield Observation(
             use.grown.nodes,
             sentences(cpu_use_reason(design, use), not_counted_text(design, use.lost)),
-            msg("Use automatic values for the cores, give the servers more, or add a server."),
+            msg("Let the program set the number of cores automatically, give the servers more cores, or add a server."),
         )
 
 

@@ -318,12 +318,20 @@ def single_host_path(design: Design) -> Iterator[Observation]:
         if short := tuple(text for count, least, text in counts if count < least):
             yield Observation(
                 (node.id,),
-                msg("{node} has {short}. A single failure disconnects all its disks.", node=node.name, short=short),
+                msg(
+                    "{node} has {short}. That is too few to keep its disks connected when one component fails.",
+                    node=node.name,
+                    short=short,
+                ),
                 msg("Give {node} an adapter on each of two iSCSI networks, with a path through each.", node=node.name)
                 if design.uses_iscsi
                 else msg("Give {node} two HBAs on two fabrics, with a path through each.", node=node.name),
                 cause=SharedCause(
-                    msg("Servers have {short} each. A single failure disconnects all disks of a server.", short=short),
+                    msg(
+                        "Some servers have {short} each. That is too few to keep their disks connected when one "
+                        "component fails.",
+                        short=short,
+                    ),
                     msg("Give each server an adapter on each of two iSCSI networks, with a path through each.")
                     if design.uses_iscsi
                     else msg("Give each server two HBAs on two fabrics, with a path through each."),

@@ -72,8 +72,9 @@ def _shortage_text(design: Design, placement: Placement, off: tuple[VirtualMachi
     }
     if needed > available and (stranded := stranded_vms(design, placement)):
         text = msg(
-            "{event} {nodes} cannot start {vms}: the VMs that have a copy need {needed} to start and {available} is "
-            "available. With {stranded}, they would need {needed_by_all}.",
+            "{event} {nodes} cannot start {vms}. The VMs whose disks can be reached need {needed} of memory to start, "
+            "but only {available} is available. If the disks of {stranded} could be reached too, {needed_by_all} "
+            "would be needed.",
             needed=memory_text(needed),
             available=memory_text(available),
             stranded=named(design, ids(stranded)),
@@ -82,7 +83,8 @@ def _shortage_text(design: Design, placement: Placement, off: tuple[VirtualMachi
         )
     elif needed > available:
         text = msg(
-            "{event} {nodes} cannot start {vms}: all VMs need {needed} to start and {available} is available.",
+            "{event} {nodes} cannot start {vms}. Together, all VMs need {needed} of memory to start, but only "
+            "{available} is available.",
             needed=memory_text(needed),
             available=memory_text(available),
             **parts,
@@ -90,7 +92,11 @@ def _shortage_text(design: Design, placement: Placement, off: tuple[VirtualMachi
     elif all(misfit(design, node, vm) is Misfit.MEMORY for vm in off for node in placement.survivors):
         text = msg("{event} {nodes} cannot start {vms}: no single server has enough memory.", **parts)
     else:
-        text = msg("{event} {nodes} cannot start {vms}: the free memory is not on a server that may run it.", **parts)
+        text = msg(
+            "{event} {nodes} cannot start {vms}: there is enough memory in total, but not on any one server that is "
+            "allowed to take over.",
+            **parts,
+        )
     if displaced := [vm.id for vm in off if vm.id in placement.displaced]:
         saved = msg("The cluster saves {vms} to make room for VMs of higher priority.", vms=named(design, displaced))
         return sentences(text, saved)
@@ -160,8 +166,8 @@ def static_on_a_small_survivor(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (*ids(placement.survivors), *ids(stuck)),
                 msg(
-                    "{event} {nodes} with {available} must also provide static memory, which cannot be reclaimed: "
-                    "{taken} for {vms}.",
+                    "{event} the VMs have {available} of memory on {nodes}. The static memory of {vms} needs {taken}, "
+                    "and Hyper-V cannot reclaim any of it for other VMs.",
                     event=_event(design, placement.lost),
                     nodes=named(design, ids(placement.survivors)),
                     available=memory_text(sum(node.available_mib for node in placement.survivors)),
@@ -315,8 +321,8 @@ def too_little_headroom(design: Design) -> Iterator[Observation]:
             room.pool.nodes,
             verdict_text(design, room),
             msg(
-                "Add memory to {nodes}, add a server, or change the headroom target. Its default is an assumption, "
-                "not a vendor's requirement.",
+                "Add memory to {nodes}, add a server, or change the headroom target. The default target is our "
+                "assumption, not a vendor's requirement.",
                 nodes=named(design, room.pool.nodes),
             ),
         )

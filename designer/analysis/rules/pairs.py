@@ -95,7 +95,7 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
 def _missing_copies(design: Design, site_ids: list[str]) -> SharedCause:
     sites = named(design, site_ids)
     return SharedCause(
-        msg("Volumes have no copy at {sites}, so their VMs cannot start at that site.", sites=sites),
+        msg("Some volumes have no copy at {sites}, so their VMs cannot start at that site.", sites=sites),
         msg("Replicate the volumes to an array at {sites}.", sites=sites),
     )
 

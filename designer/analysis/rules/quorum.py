@@ -70,8 +70,8 @@ def equal_sites_without_witness(design: Design) -> Iterator[Observation]:
     yield Observation(
         (sites[0].id, sites[1].id),
         msg(
-            "{first} and {second} each hold {each} of {total} votes, no witness votes, and {need} are needed. A "
-            "failure of either site, or of the LAN between them, stops the whole cluster.",
+            "{first} and {second} each hold {each} of {total} votes, and there is no voting witness. Quorum needs "
+            "{need} votes, so a failure of either site, or of the LAN between them, stops the whole cluster.",
             first=sites[0].name,
             second=sites[1].name,
             each=first,
@@ -177,9 +177,9 @@ def witness_makes_even(design: Design) -> Iterator[Observation]:
     yield Observation(
         (design.witness.id, *(node.id for node in design.nodes if node.votes)),
         msg(
-            "{witness} raises the vote count from {nodes} to {total}, so {need} are needed instead of {before}. "
-            "{site} with the witness has {fewest} and still lacks quorum; {other} alone has {most}. Availability "
-            "is lower than without the witness.",
+            "{witness} raises the number of votes from {nodes} to {total}, so quorum needs {need} votes instead of "
+            "{before}. Even with the witness, {site} has only {fewest} of them. Without it, {other} has {most}. The "
+            "witness therefore lowers availability.",
             witness=design.witness.name,
             total=votes.total,
             nodes=nodes,
@@ -190,7 +190,10 @@ def witness_makes_even(design: Design) -> Iterator[Observation]:
             site=sites[counts.index(min(counts))].name,
             fewest=min(counts) + 1,
         ),
-        msg("Also remove the vote of {nodes}, or remove the witness.", nodes=_spare_names(design, sites)),
+        msg(
+            "Either keep the witness and remove the vote of {nodes}, or remove the witness.",
+            nodes=_spare_names(design, sites),
+        ),
     )
 
 
@@ -212,7 +215,7 @@ def no_majority_after_site_loss(design: Design) -> Iterator[Observation]:
                 "When {lost} fails, {left} has {own} of {total} votes and {need} are needed. The cluster stops until "
                 "an administrator forces quorum on {nodes}, but the requirements call for automatic failover.",
                 lost=loss.lost.name,
-                left=msg("{site} with the witness", site=left) if witness else left,
+                left=msg("{site} together with the witness", site=left) if witness else left,
                 own=loss.own + witness,
                 total=loss.total,
                 need=loss.need,
@@ -252,8 +255,9 @@ def equal_votes_proposed(design: Design) -> Iterator[Observation]:
     yield Observation(
         ids(surplus),
         msg(
-            "Without the vote of {nodes} and with a witness at a third site, each site would have {each} of {total} "
-            "votes and fail over automatically. The trade-off: if only the LAN fails, both sites race for the witness.",
+            "If {nodes} had no vote and a witness were at a third site, each site would have {each} of {total} votes, "
+            "and either could take over automatically. The drawback is that if only the LAN fails, the site that "
+            "reaches the witness first keeps running.",
             nodes=names,
             each=each,
             total=2 * each + 1,
@@ -314,8 +318,8 @@ def share_served_by_the_cluster(design: Design) -> Iterator[Observation]:
         yield Observation(
             (witness.id, witness.hosted_by),
             msg(
-                "{witness} is hosted on {host}, which is part of this cluster. The witness vote is lost in the very "
-                "failure that it should arbitrate.",
+                "{witness} is hosted on {host}, which is part of this cluster. If {host} fails, the witness fails "
+                "too, just when its vote is needed.",
                 witness=witness.name,
                 host=design.name_of(witness.hosted_by),
             ),
@@ -388,8 +392,8 @@ def even_votes(design: Design) -> Iterator[Observation]:
         yield Observation(
             (*witness, *subjects),
             msg(
-                "There are {total} votes, an even number, and {need} are needed. Two partitions of {half} each would "
-                "both lose quorum.",
+                "The cluster has an even number of votes ({total}), and quorum needs {need}. If it splits into two "
+                "halves with {half} each, both lose quorum.",
                 total=votes.total,
                 need=votes.need,
                 half=votes.total // 2,
@@ -401,7 +405,7 @@ def even_votes(design: Design) -> Iterator[Observation]:
 def _remedy_of_even_votes(design: Design, votes: Votes) -> Message:
     """Suggest a voting witness if there is none; if there is one, it is what makes the total even."""
     if votes.witness:
-        return msg("Remove one server's vote or the witness, so that the number of votes is odd.")
+        return msg("Remove the witness, or take the vote from one server, so that the number of votes is odd.")
     if design.witness is not None:
         return msg(
             "Give {witness} a vote, or remove one vote, so that the number of votes is odd.",

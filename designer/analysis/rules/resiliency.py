@@ -36,8 +36,9 @@ def long_resiliency_period(design: Design) -> Iterator[Observation]:
         (),
         sentences(waits, assumption) if assumes_default_period(design) else waits,
         msg(
-            "Set ResiliencyDefaultPeriod to {advised}\u00a0s, as Microsoft suggests for stretched clusters. A network "
-            "interruption that outlasts this wait then restarts the VMs instead of pausing them.",
+            "Set ResiliencyDefaultPeriod to {advised}\u00a0s, as Microsoft suggests for stretched clusters. The "
+            "drawback is that if the network is interrupted for longer than this wait, the VMs are restarted instead "
+            "of only paused.",
             advised=advised_s,
         ),
     )

@@ -33,7 +33,7 @@ def members_together(design: Design) -> Iterator[Observation]:
         is_marked_or_placed = any(vm.service_kind or is_fixed(vm, ValueKind.NODE) for vm in members)
         if shares_host and not has_anti_affinity:
             text = msg(
-                "{service}: {vms} run on the same host, {node}. Its failure stops the whole service.",
+                "{service}: {vms} run on the same server, {node}. If that server fails, the whole service stops.",
                 service=service,
                 vms=vms,
                 node=host.name,
@@ -70,7 +70,7 @@ RULES: tuple[Rule, ...] = (
     Rule(
         "CL26",
         Severity.WARNING,
-        msg("Service on one host or at one site"),
+        msg("Service on one server or at one site"),
         members_together,
         (),
         Standing.JUDGEMENT,

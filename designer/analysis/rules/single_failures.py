@@ -202,7 +202,7 @@ def _harms(
         first, first_vms = next(iter(by_element.values()))
         vm_ids = {vm.vm for _, vms in by_element.values() for vm in vms}
         explanation = sentences(
-            msg("For example, {element} fails.", element=design.name_of(first.element.id))
+            msg("Suppose that {element} fails.", element=design.name_of(first.element.id))
             if len(by_element) > 1 and not are_routes
             else None,
             _explanation(design, cause, first, tuple(first_vms)),
@@ -264,7 +264,9 @@ def _explanation(design: Design, cause: Cause, failure: SingleFailure, vms: tupl
         return msg("No server is left.")
     votes = failure.verdict.quorum if cause in {Cause.QUORUM, Cause.SPLIT_BRAIN} else None
     return sentences(
-        msg("The sites race for the witness, and this is the worse ending.") if failure.is_race else None,
+        msg("Either site may reach the witness first. The worse of the two results is described here.")
+        if failure.is_race
+        else None,
         reason(design, votes, tuple(replace(vm, held_us=0) for vm in vms), unprotected=False),
         failure.verdict.arbitration if cause in {Cause.SUSPENDED, Cause.NO_STORAGE} else None,
     )

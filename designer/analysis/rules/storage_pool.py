@@ -283,8 +283,14 @@ def two_copies(design: Design, pool: StoragePool) -> Iterator[Observation]:
     if pool.copies == _RACKS and pool.platform is PoolPlatform.WINDOWS_SERVER and len(racks_of(design)) == _RACKS:
         yield Observation(
             (pool.id,),
-            msg("Microsoft's pages disagree on whether two copies survive the loss of a rack; it is assumed."),
-            msg("Test the loss of a rack before production, or use four copies on at least 2+2 servers."),
+            msg(
+                "Microsoft's documentation is inconsistent on whether a volume with two copies survives the loss of a "
+                "rack. We assume that it does."
+            ),
+            msg(
+                "Test the loss of a rack before going into production, or use four copies with at least two servers "
+                "in each rack."
+            ),
         )
 
 

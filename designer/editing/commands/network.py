@@ -65,7 +65,10 @@ class SetReplicationCarrier(DesignCommand, frozen=True):
 
     def _edit(self, design: Design) -> Design:
         if (after := with_carrier(design, self.link_id, on_routes=self.on_routes)) is None:
-            reason = msg("The link needs an IP protocol, a replication network and switches at both sites.")
+            reason = msg(
+                "To share the routes between the sites, this link must use an IP protocol. It also needs a "
+                "replication network, and switches at both sites."
+            )
             raise refusal("carrier-fixed", reason, self.link_id)
         return after
 

@@ -96,7 +96,7 @@ def _check_free_for_peer(design: Design, first: Switch, second: Switch) -> None:
             raise refusal(
                 "peer-twice",
                 msg("{switch} already has a peer link to {peer}.", switch=switch.name, peer=peer),
-                hint=msg("A switch has one peer. You can change it in the switch's properties."),
+                hint=msg("A switch can have only one peer. You can choose another peer in the switch's properties."),
             )
 
 

@@ -11,7 +11,7 @@ from designer.model.project import Project
 lazy from designer.analysis.rules.resiliency import assumes_default_period
 
 TODAY = msg("Today")
-NOT_RECOMMENDABLE = msg("Today is a record, and cannot be recommended.")
+NOT_RECOMMENDABLE = msg("The variant marked as Today describes the existing cluster, so it cannot be recommended.")
 NO_TODAY = msg("Mark another variant as Today first.")
 
 

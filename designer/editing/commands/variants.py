@@ -120,11 +120,13 @@ class RenameDesign(BaseCommand, frozen=True):
         """Refuse an empty or duplicate label."""
         wanted = " ".join(self.label_text.split())
         if not wanted:
-            raise refusal("name-empty", msg("A design needs a label."), self.design_id)
+            raise refusal("name-empty", msg("A variant needs a name."), self.design_id)
         if project.design(self.design_id).label == wanted:
             return project
         if any(design.label == wanted and design.id != self.design_id for design in project.designs):
-            raise refusal("label-taken", msg("Another design is already called {label}.", label=wanted), self.design_id)
+            raise refusal(
+                "label-taken", msg("Another variant is already called {label}.", label=wanted), self.design_id
+            )
         return in_design(project, self.design_id, lambda design: design.evolve(label=wanted, typed_label=wanted))
 
 

@@ -158,7 +158,7 @@ def _why_nothing_is_added(design: Design, fragment: Fragment) -> Message:
     if any(isinstance(element, Witness) for element in fragment.elements):
         return msg("This cluster already has a witness and can have only one.")
     if any(isinstance(element, Mediator) for element in fragment.elements):
-        return msg("The design {design} already has a mediator.", design=design.label)
+        return msg("The variant {design} already has a mediator.", design=design.label)
     return msg("The variant “{design}” already contains all these elements.", design=design.label)
 
 

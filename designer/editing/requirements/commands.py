@@ -199,7 +199,11 @@ class SetOwnedEquipment(DesignCommand, frozen=True):
         """Refuse a link that is at a site, and anything else that is at neither of the two."""
         if any((item.kind, item.site) not in LOT_KEYS for item in self.items):
             raise refusal(
-                "value-refused", msg("Owned equipment stands at the primary or secondary site, or links them.")
+                "value-refused",
+                msg(
+                    "Equipment that the client owns must be at the primary or secondary site. A link must be between "
+                    "the two sites."
+                ),
             )
         lots = {lot_id(key): lot_of([item for item in self.items if (item.kind, item.site) == key]) for key in LOT_KEYS}
         return OWNED.write(design, lots)
@@ -229,7 +233,7 @@ class SwapSites(BaseCommand, frozen=True):
         """Refuse if no variant has a second site. A cluster that exists is refused, and else left as it is."""
         design = project.design(self.design_id)
         if design.is_in_service:
-            raise refusal("sites-in-service", msg("The sites of a cluster that exists cannot be swapped."))
+            raise refusal("sites-in-service", msg("This cluster already exists, so its sites cannot be swapped."))
         if both_sites(design, project.designs) is None:
             raise refusal("sites-missing", msg("The variant needs a primary and a secondary site."))
         differing = reversed_designs(design, project.designs)

@@ -11,7 +11,7 @@ from designer.planning.extent import main_sites
 
 PRIMARY_SITE = "primary-site"
 """The id of this fact."""
-SITES_ALIKE = msg("Nothing tells the two sites apart yet. Name them first.")
+SITES_ALIKE = msg("The two sites do not differ yet. Give them names first.")
 """What a swap says if it changes nothing."""
 
 

@@ -23,7 +23,7 @@ def with_tier(design: Design, tier: Tier) -> Design:
         new = tier.evolve(name=old.name, after_others=old.after_others)
         return with_setting(design, "requirements.tiers", tuple(new if it is old else it for it in tiers))
     if len(tiers) == MOST_TIERS:
-        raise refusal("value-refused", msg("A design takes at most {most} tiers.", most=MOST_TIERS))
+        raise refusal("value-refused", msg("A variant can have at most {most} tiers.", most=MOST_TIERS))
     usual_s, own_s = design.cluster.recovery_targets(FailureCase.SITE).rto_s, tier.site.rto_s if tier.site else None
     is_late = tier.after_others or tier.from_backup or (own_s or 0) > (inf if usual_s is None else usual_s)
     return with_setting(design, "requirements.tiers", (*tiers, tier.evolve(after_others=is_late)))

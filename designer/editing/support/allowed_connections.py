@@ -100,7 +100,7 @@ def arrow_refusal(design: Design, a: str, b: str | None, view: View | None = Non
         if not can_end_arrow(end) or not _is_shown_in(design, end, view):
             return msg("An arrow cannot start or end at {name}.", name=design.name_of(key))
         if any(container in ends for container in containers_of(design, key)):
-            return msg("An arrow cannot connect {name} to what contains it.", name=design.name_of(key))
+            return msg("An arrow cannot connect {name} to the element that contains it.", name=design.name_of(key))
     if b is not None and any((arrow.a, arrow.b, arrow.view) == (a, b, view) for arrow in design.arrows):
         return _already_connected(design.name_of(a), design.name_of(b))
     return None
@@ -125,7 +125,7 @@ def only_arrow_hint(design: Design, a: str, b: str) -> Message | None:
     if link_kind(first, second) in {ConnectionKind.ARROW, ConnectionKind.CALLOUT} or link_ends(design, a, b):
         return None
     if can_start_link(first) and can_start_link(second):
-        return msg("This will be only an arrow. {reason}", reason=refusal(design, a, b) or "")
+        return msg("This draws only an arrow, not a link. {reason}", reason=refusal(design, a, b) or "")
     return None
 
 
@@ -155,8 +155,8 @@ def _refusal_by_kind(design: Design, first: Element, second: Element) -> Message
             return _callout_refusal(design, first, second)
         case None:
             return msg(
-                "{a} and {b} cannot be connected. Connect a server and an array, two arrays, two sites, or a site and "
-                "the witness.",
+                "{a} and {b} cannot be connected. You can connect a server to an array, an array to another array, a "
+                "site to another site, or a site to the witness.",
                 a=design.name_of(first.id),
                 b=design.name_of(second.id),
             )
@@ -223,7 +223,8 @@ def _san_refusal(design: Design, first: Element, second: Element) -> Message | N
     assert isinstance(array, Array)
     if node.site != array.site and carrier_to(design, array) is None:
         return msg(
-            "{node} and {array} are at different sites. SAN paths stay inside a site; arrays replicate between sites.",
+            "{node} and {array} are at different sites. Connect the server to an array at its own site, and let the "
+            "arrays replicate between the sites.",
             node=node.name,
             array=array.name,
         )

@@ -117,7 +117,10 @@ def with_usual_mediator(design: Design, words: DefaultNames) -> Design:
 def check_site_role(design: Design, role: SiteRole) -> None:
     """Refuse a site that the storage product has no use for."""
     if role is SiteRole.SECONDARY and platform_of(design).product.is_for_one_site:
-        reason = msg("Without replication, a design has one site. For a second, change the storage product.")
+        reason = msg(
+            "This storage product does not replicate, so the variant can have only one site. To add a second site, "
+            "choose another storage product."
+        )
         raise refusal("cannot-stand-there", reason)
 
 
@@ -192,7 +195,9 @@ def _with_quorum_site(design: Design, site_id: str, platform: Platform) -> Desig
 def _with_array(before: Design, design: Design, array: Array, words: DefaultNames, *, is_copy: bool) -> Design:
     usual = template(platform_of(before)).arrays
     if (not usual and not before.arrays) or design.site(array.site).role in platform_of(before).product.pooled_sites:
-        reason = msg("Storage Spaces Direct uses the servers' own drives. For arrays, change the storage product.")
+        reason = msg(
+            "Storage Spaces Direct uses the servers' own drives. To add an array, choose another storage product."
+        )
         raise refusal("cannot-stand-there", reason, array.site)
     if not usual or before.arrays_in(array.site):
         return design

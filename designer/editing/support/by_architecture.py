@@ -91,7 +91,10 @@ class TwoClustersEditing(_LocalEditing):
         return (self.design.site_of(lun.r1.array),)
 
     def replication_link_refusal(self) -> Message:
-        return msg("Two clusters replicate over the link between their sites. Link the two sites instead.")
+        return msg(
+            "In this variant, the two clusters replicate over the link between their sites. Connect the two sites "
+            "instead."
+        )
 
     def networks_beside(self, twin: NetworkLink) -> tuple[str, ...]:
         return twin.networks

@@ -272,7 +272,7 @@ def _pools_at(design: Design, site_id: str | None) -> list[StoragePool]:
 def new_mediator(design: Design, site_id: str | None, name: str) -> Mediator:
     """Create the mediator of the design's active-active arrays, at a site or (None) in the cloud."""
     if design.mediator is not None:
-        message = msg("The design {design} already has a mediator.", design=design.label)
+        message = msg("The variant {design} already has a mediator.", design=design.label)
         raise refusal("mediator-twice", message, design.mediator.id)
     products = products_of(design) or (() if design.platform is None else (design.platform.product,))
     arbitration = next((product.arbitration for product in products if product.arbitration), None)
@@ -309,7 +309,9 @@ def new_witness_path(design: Design, site_id: str) -> WitnessPath:
 def new_witness(design: Design, kind: WitnessKind, inside: str | None, name: str) -> Witness:
     """Create a file share, disk or cloud witness. A design has at most one."""
     if design.witness is not None:
-        message = msg("The design {design} already has a witness; a cluster can have only one.", design=design.label)
+        message = msg(
+            "The variant {design} already has a witness, and a cluster can have only one.", design=design.label
+        )
         raise refusal("witness-twice", message, design.witness.id)
     witness = Witness(
         id=free_id("witness", design.by_id), name=_unique_name(design, name or WITNESS_NAMES[kind]), kind=kind

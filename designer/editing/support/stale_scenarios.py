@@ -69,7 +69,7 @@ def _needs_text(scenario: Scenario, design: Design, missing: Sequence[Message]) 
     if len(named) > _MOST_NAMED:
         named[_MOST_NAMED:] = [msg_n("{n} more", "{n} more", len(named) - _MOST_NAMED)]
     return msg(
-        "The scenario “{name}” needs what the design {design} does not have: {missing}.",
+        "The scenario “{name}” cannot run, because the variant {design} lacks the following: {missing}.",
         name=scenario.name,
         design=design.label,
         missing=tuple(named),

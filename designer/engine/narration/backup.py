@@ -20,9 +20,7 @@ RESTORE_RUNS = msg("another restore is under way")
 NOTHING_TO_RESTORE = msg("no VM is encrypted or has lost its disks")
 NO_SERVER = msg("no running server reaches the storage to restore onto")
 NO_ROOM = msg("the servers and storage that are left have no room, so new hardware is needed")
-NO_ROOM_FOR_ALL = msg(
-    "the servers and storage that are left have no room for all of these VMs, though single ones may fit"
-)
+NO_ROOM_FOR_ALL = msg("the remaining servers and storage cannot hold all of these VMs, although some may fit")
 NO_LINK = msg("no link leads from the backup to the servers")
 BUSY = msg("another operation on it is in progress")
 ENCRYPTED = msg("its disks are encrypted, and only a restore from backup helps")

@@ -15,7 +15,7 @@ _MANUAL = "docs/model/actions.md"
 def explain_refused_action(action: Message, reason: Message) -> Narration:
     return Narration(
         msg("“{action}” is refused: {reason}", action=action, reason=reason),
-        msg("The request is invalid in this state, so nothing starts."),
+        msg("The cluster cannot do this in its current state, so nothing changes."),
         msg("The cluster would report an error and change nothing."),
         _MANUAL,
         StepKind.ACTION_REFUSED,

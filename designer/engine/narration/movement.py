@@ -283,7 +283,7 @@ def explain_refusal(vm: str, reason: Message, *, is_vm: bool = True) -> Narratio
         what = msg("The migration of {vm} is refused: {reason}", vm=vm, reason=reason)
     else:
         what = msg("The move of {vm} is refused: {reason}", vm=vm, reason=reason)
-    why = msg("The request is invalid in this state, so nothing starts.")
+    why = msg("The cluster cannot do this in its current state, so nothing changes.")
     otherwise = msg("The cluster would report an error and change nothing.")
     return Narration(what, why, otherwise, "docs/model/migration.md; S9", StepKind.MOVE_REFUSED)
 

@@ -24,8 +24,8 @@ def explain_forced_quorum(node: str) -> Narration:
     return Narration(
         msg("An administrator forces the cluster to start on {node}", node=node),
         msg(
-            "Forcing quorum is safe only if no other server runs the VMs. The other servers must be started with "
-            "prevent quorum."
+            "Forcing quorum is safe only if no other server runs the VMs. The other servers must be started with the "
+            "PreventQuorum switch."
         ),
         msg("The cluster would not start without a majority of votes."),
         "docs/model/quorum.md; S42, S60",

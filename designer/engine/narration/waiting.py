@@ -147,7 +147,7 @@ def explain_failover_threshold(vm: str) -> Narration:
 def explain_planned_off(text: Message) -> Narration:
     return Narration(
         text,
-        msg("The tier does not fail over, and relies on a restore from backup."),
+        msg("VMs of this tier do not fail over. They must be restored from backup."),
         msg("Recovery would need memory and a copy of the disks at another site."),
         "docs/tiers.md",
         StepKind.VM_STAYS_OFF,

@@ -142,7 +142,7 @@ def _failed_over(context: EventContext, lun_id: str) -> tuple[str, ...]:
 def _why_not_updated(context: EventContext, loss: Loss) -> Message | None:
     members = _failed_over(context, loss.id)
     if not members:
-        return msg("Only a pair in the Failed Over state has changes to copy back.")
+        return msg("Changes can be copied back only while the pair is in the Failed Over state.")
     if not all(replicates(context.plan, context.down, member) for member in members):
         return wording_of(context.plan.design, context.plan.luns[loss.id]).disconnected
     return None

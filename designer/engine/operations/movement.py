@@ -227,7 +227,7 @@ def _why_not_cancellable(context: EventContext, procedure: Procedure) -> Message
     if not live:
         return msg("its storage is already being handed over")
     if vm.node == procedure.target and vm.condition is VmCondition.RUNNING:
-        return msg("it is already running on the target")
+        return msg("it is already running on the destination server")
     return msg("the VM is paused and is being handed over")
 
 

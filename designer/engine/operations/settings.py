@@ -88,7 +88,10 @@ def why_not_preferred(context: EventContext, array_id: str) -> Message | None:
             state = product_of(design, lun).words.state(pair.state)
             return msg("{lun} is not in sync ({state})", lun=lun.name, state=state)
         if arbitration_of(design, lun).prefer_needs_mediator and not is_mediated(design, context.down, lun):
-            return msg("{product} needs its mediator for that", product=product_of(design, lun).opening_name)
+            return msg(
+                "{product} can change the preferred side only while its mediator is reachable",
+                product=product_of(design, lun).opening_name,
+            )
     return None
 
 

@@ -143,7 +143,10 @@ def _title_with_locations(design: Design, timeline: Timeline, status: RunStatus,
     if len(sites_after) == 1 and sites_after != sites_before:
         return msg("{running} at {site}", running=running, site=design.name_of(sites_after.pop()))
     return msg_n(
-        "{running}, {n} on another server", "{running}, {n} on other servers", len(status.away), running=running
+        "{running}, {n} of them on another server",
+        "{running}, {n} of them on other servers",
+        len(status.away),
+        running=running,
     )
 
 
@@ -175,9 +178,9 @@ def _beginning_text(design: Design, timeline: Timeline, first: VmState, cause: M
     earlier = (vm for vm in down if (vm.down_since_us or 0) <= (first.down_since_us or 0))
     left_down = set(timeline.left_down)
     if all(vm.down_by == first.down_by or vm.id in left_down for vm in earlier):
-        return msg("The outage began with “{action}”.", action=cause)
+        return msg("The outage began at the step “{action}”.", action=cause)
     struck = [vm.id for vm in down if vm.down_by == first.down_by]
-    return msg("The outage of {vms} began with “{action}”.", vms=vms_text(design, struck), action=cause)
+    return msg("The outage of {vms} began at the step “{action}”.", vms=vms_text(design, struck), action=cause)
 
 
 def _has_replica(design: Design, timeline: Timeline, vm_id: str) -> bool:
@@ -252,9 +255,9 @@ def _longest_interruption(design: Design, timeline: Timeline, *, with_cause: boo
     time = duration_text(outage.length_us)
     longest = msg("The longest downtime was {time}.", time=time)
     if timeline.planned_outages:
-        longest = msg("Apart from the backup tiers, the longest downtime was {time}.", time=time)
+        longest = msg("The longest downtime was {time}, not counting the VMs that rely on backup.", time=time)
     cause = _cause_title(design, timeline, outage.action) if with_cause else None
-    return sentences(longest, cause and msg("It began with “{action}”.", action=cause))
+    return sentences(longest, cause and msg("It began at the step “{action}”.", action=cause))
 
 
 def _with_unknown_downtime(design: Design, timeline: Timeline) -> Message:
@@ -290,7 +293,7 @@ def _unfinished(design: Design, timeline: Timeline) -> Iterator[Message]:
     elif refused:
         yield msg("Refused: {reason}.", reason=_titles(design, refused))
     if incomplete:
-        yield msg("Not completed: {actions}.", actions=_titles(design, incomplete))
+        yield msg("The cluster did not complete {actions}.", actions=_titles(design, incomplete))
     if incomplete and incomplete[-1] is timeline.actions[-1]:
         yield with_full_stop(incomplete[-1].why_stayed[0])
 
@@ -342,4 +345,6 @@ def _race_text(design: Design, timeline: Timeline) -> Message | None:
     if len(rivals) < 2:
         return None
     winners = nodes_text(design, rivals[0])
-    return msg("The race for the witness can also end the other way, with {nodes} out of the cluster.", nodes=winners)
+    return msg(
+        "If the other side had reached the witness first, {nodes} would be out of the cluster instead.", nodes=winners
+    )

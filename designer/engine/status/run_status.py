@@ -309,8 +309,8 @@ class _StateFacts:
             )
         if count := gaps.count(ReplicaGap.RESYNC_DUE):
             yield msg_n(
-                "{n} VM has no current replica until it is resynchronized in the off-peak window.",
-                "{n} VMs have no current replica until they are resynchronized in the off-peak window.",
+                "The replica of {n} VM stays out of date until it is resynchronized during off-peak hours.",
+                "The replicas of {n} VMs stay out of date until they are resynchronized during off-peak hours.",
                 count,
             )
         if count := gaps.count(ReplicaGap.COPYING) + gaps.count(ReplicaGap.BEHIND):

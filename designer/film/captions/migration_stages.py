@@ -137,8 +137,8 @@ def stage_caption(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
     if variant.stage is MigrationStage.LATER_ROUNDS:
         count = sum(episodes.step(index).kind is StepKind.LATER_ROUND for index in episodes.indices)
         rounds = msg_n(
-            "Pre-copy resends the dirty pages in {n} more round.",
-            "Pre-copy resends the dirty pages in {n} more rounds.",
+            "The changed memory pages are sent in {n} more round.",
+            "The changed memory pages are sent in {n} more rounds.",
             count,
         )
         return Caption(msg("Memory that {vm} changed meanwhile is copied again", vm=vm), rounds)
@@ -156,7 +156,7 @@ def _resume_caption(episodes: Episodes, vm_id: str, step: Step, target: str) -> 
         length = msg("It was unavailable for {time}.", time=duration_text(episodes.outage_us(outage)))
     announcement = None
     if any(earlier.kind is StepKind.VM_RESUMED for earlier in map(episodes.step, episodes.indices)):
-        announcement = msg("The network learns where the VM is from a gratuitous ARP.")
+        announcement = msg("A gratuitous ARP tells the network where the VM now is.")
     reason = sentences(length, announcement) if length or announcement else None
     return Caption(msg("{vm} runs again, now on {node}", vm=vm, node=target), reason)
 
@@ -177,7 +177,7 @@ def _resource_caption(episodes: Episodes, vm_id: str, variant: StageOfMove, node
         return Caption(
             titles.get(variant.resource) or msg("{node} starts {resource}", node=node, resource=name),
             msg("The resource {resource} comes online on {node}.", resource=name, node=node),
-            rule=msg("The parts start in the reverse order, from the bottom up."),
+            rule=msg("A resource starts after the resources that it depends on."),
         )
     titles = {
         ResourceKind.VM: msg("{node} takes {vm} offline", node=node, vm=vm),
@@ -185,9 +185,9 @@ def _resource_caption(episodes: Episodes, vm_id: str, variant: StageOfMove, node
         ResourceKind.DISK: msg("{node} detaches the disk of {vm}", node=node, vm=vm),
         ResourceKind.ENABLER: msg("{node} gives up control of the storage", node=node),
     }
-    rule = msg("Each part stops before the parts that it needs.")
+    rule = msg("A resource stops before the resources that it depends on.")
     if variant.resource == ResourceKind.ENABLER:
-        rule = msg("It tells the arrays which of them is writable.")
+        rule = msg("This resource controls which array is writable.")
     return Caption(
         titles.get(variant.resource) or msg("{node} stops {resource}", node=node, resource=name),
         msg("The resource {resource} goes offline on {node}.", resource=name, node=node),
@@ -210,11 +210,11 @@ def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Cap
         ),
         MigrationStage.FIRST_ROUND: (
             msg("The memory is copied to {node} while {vm} keeps running", node=target, vm=vm),
-            msg("The first round of the pre-copy sends all {memory}.", memory=memory),
+            msg("The first round of copying (pre-copy) sends all {memory}.", memory=memory),
         ),
         MigrationStage.PAUSE: (
             msg("{vm} pauses, and the rest of its memory is copied", vm=vm),
-            msg("The blackout begins, and the last dirty pages are sent to {node}.", node=target),
+            msg("In this pause, called the blackout, the last changed memory pages are sent to {node}.", node=target),
         ),
         MigrationStage.STATE: (
             msg("The settings of {vm} are copied too", vm=vm),
@@ -230,7 +230,7 @@ def _captions_for_vm(vm: str, source: str, target: str, memory: Message) -> _Cap
         ),
         MigrationStage.OWNER: (
             msg("{source} hands {vm} over to {target}", source=source, vm=vm, target=target),
-            msg("{node} is now the owner of its cluster group.", node=target),
+            msg("{node} now owns the VM's cluster group.", node=target),
         ),
         MigrationStage.RESTORE: (
             msg("The memory of {vm} is restored on {node}", vm=vm, node=target),

@@ -118,15 +118,19 @@ AT_ONCE = frozenset(
 """Harm is narrated at its instant. The other topics are gathered until an action begins or a part goes down."""
 
 RULES: dict[Topic, Message] = {
-    Topic.NODE_PAUSED: msg("Windows calls such a server paused. It keeps its vote, but accepts no VMs or other roles."),
-    Topic.NODE_RESUMED: msg("A resumed server accepts VMs again, and takes back the drained ones that can move."),
+    Topic.NODE_PAUSED: msg("Windows shows the server as Paused. It keeps its vote, but accepts no VMs or other roles."),
+    Topic.NODE_RESUMED: msg(
+        "A resumed server accepts VMs again. The VMs that were drained from it return if they can."
+    ),
     Topic.HEARTBEATS_MISSED: msg(
         "Servers exchange heartbeats. A server counts as lost only when several in a row are missing."
     ),
     Topic.HEARTBEATS_BACK: msg(
         "A server stays in the cluster if its heartbeats return before the threshold is reached."
     ),
-    Topic.NODES_AWAITED: msg("A lost server gets time to return, so that a short interruption restarts nothing."),
+    Topic.NODES_AWAITED: msg(
+        "The cluster gives a lost server time to return, so that a brief outage does not restart its VMs."
+    ),
     Topic.QUARANTINED: msg("A server that drops out repeatedly is kept out for a while."),
     Topic.POOL_OFFLINE: msg(
         "A storage pool goes offline without a majority of its drives, or without a running cluster."
@@ -136,13 +140,11 @@ RULES: dict[Topic, Message] = {
     Topic.REPLICAS_OUTDATED: msg("A failover would lose all changes that have not reached the replica."),
     Topic.IO_HELD: msg("Arrays that lose contact hold all I/O until it is decided which of them continues."),
     Topic.SERVED_ALONE: msg("If both arrays took writes without contact, their copies would differ (split brain)."),
-    Topic.PROMOTED: msg(
-        "A promotion makes this copy writable. The administrator accepts the loss of any data that it lacks."
-    ),
+    Topic.PROMOTED: msg("The copy on this array becomes writable. Any changes that had not reached it are lost."),
     Topic.WRITABLE: msg("In a storage failover, the other copy of a volume becomes the writable one."),
     Topic.SPLIT: msg("The pair is split. Copies that are written separately cannot be merged later."),
     Topic.DATA_LOST: msg("Changes that were not replicated are gone once the other copy takes over."),
-    Topic.VOLUME_SWITCH: msg("A replicated volume goes offline briefly when it changes sides."),
+    Topic.VOLUME_SWITCH: msg("A replicated volume goes offline briefly when it switches to the other site."),
     Topic.VOLUME_OWNER: msg("The owner server of a Cluster Shared Volume only coordinates the access to it."),
     Topic.DIRECT: msg("Access to the Cluster Shared Volume is no longer redirected through another server."),
     Topic.RESYNC_REQUESTED: msg("Replication is resumed, and a resynchronization brings the other copy up to date."),
@@ -170,7 +172,7 @@ RULES_FOR_VMS: dict[Topic, Message] = {
     Topic.RESTARTED: msg("This is a restart, not a live migration: the operating system boots from its disk."),
     Topic.STARTED: msg("The operating system boots from its disk."),
     Topic.REPLICAS_STARTED: msg("The replica is a separate copy of the VM, which stays off until a failover."),
-    Topic.RESTORED: msg("Hyper-V reads the saved state back into memory, so this is no restart."),
+    Topic.RESTORED: msg("Hyper-V reads the saved state back into memory, so the VM does not restart."),
     Topic.RUNNING_AGAIN: msg("This does not include the time that the applications need to start."),
     Topic.CONTINUING: msg("A VM that has kept its memory goes on from where it stopped."),
 }

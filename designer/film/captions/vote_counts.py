@@ -21,7 +21,7 @@ from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.vote_texts import tie_break_text
 
 _MAJORITY = msg("Only the side with more than half of the votes may keep running.")
-_WITNESS = msg("The witness is a tie-breaker, and votes for one side only.")
+_WITNESS = msg("The witness breaks a tie: if the cluster splits, only one side gets its vote.")
 _STOPPED = msg("Enough votes must return, or an administrator must force quorum.")
 _STANDBY = msg("This concerns the standby cluster.")
 _RECOUNT = msg("Dynamic quorum adjusts the votes after each change, to prepare for the next failure.")
@@ -150,7 +150,7 @@ def _quorum_kept_caption(cluster: Design, count: Quorum, active_members: tuple[s
         held=side.gathered,
         total=count.total,
     )
-    race = msg("The other side could have won the witness too.") if count.is_race else None
+    race = msg("The other side might have reached the witness first instead.") if count.is_race else None
     return Caption(
         msg("The cluster still has a majority, so it carries on"),
         sentences(votes, race or tie_break_text(cluster, count)),

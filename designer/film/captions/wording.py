@@ -125,7 +125,7 @@ _OF_ARRIVALS = {
 }
 _PART_RULES = {
     LossKind.WITNESS: msg("The witness is the cluster's tie-breaker. It runs no VMs, but votes when servers are lost."),
-    LossKind.MEDIATOR: msg("The mediator is the arrays' tie-breaker. It matters only when they lose contact."),
+    LossKind.MEDIATOR: msg("If the arrays lose contact with each other, the mediator decides which one continues."),
 }
 
 
@@ -362,7 +362,9 @@ def _data_lost(episodes: Episodes, remarks: _Remarks) -> Caption:
 def _redirected(episodes: Episodes, remarks: _Remarks) -> Caption:
     design, who = episodes.design, _who(episodes, remarks)
     carriers = nodes_text(design, {str(episode.fact.detail) for episode in _episodes(remarks)})
-    reason = msg("Access to the Cluster Shared Volume is redirected through {nodes}, which is slower.", nodes=carriers)
+    reason = msg(
+        "Access to the Cluster Shared Volume is slower, because it is redirected through {nodes}.", nodes=carriers
+    )
 
     vm_sites: set[str] = set()
     disk_sites: set[str] = set()

@@ -88,7 +88,12 @@ def _state_text(
         said.append(_minority_text(design, pool, down, active_members, survivors=survivors))
     lost_rack = any(all(node.id not in survivors for node in nodes) for nodes in racks.values())
     if pool.copies == len(racks) and lost_rack and complete_racks(design, down, survivors):
-        said.append(msg("Microsoft's pages disagree on whether two copies survive the loss of a rack; it is assumed."))
+        said.append(
+            msg(
+                "Microsoft's documentation is inconsistent on whether a volume with two copies survives the loss of a "
+                "rack. We assume that it does."
+            )
+        )
     return sentences(*said) if said else None
 
 

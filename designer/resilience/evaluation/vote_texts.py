@@ -16,8 +16,9 @@ from designer.resilience.cluster.votes import (
 from designer.resilience.evaluation.name_lists import nodes_opening, nodes_text
 
 LAST_NODE_NEEDS_WITNESS = msg(
-    "The last voting server needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
-    "Windows Server 2012 R2; later versions are assumed to do the same."
+    "Dynamic quorum does not lower the total below three votes here, so the last voting server has no majority "
+    "without the witness. Microsoft describes this for Windows Server 2012 R2, and we assume that later versions do "
+    "the same."
 )
 
 

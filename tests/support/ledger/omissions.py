@@ -38,7 +38,7 @@ def _is_failed_move(ledger: Ledger, turn: Turn) -> bool:
 
 
 def _unfinished_titles(sentence: Message) -> tuple[Message, ...]:
-    is_list = sentence.text.startswith(("“{action}” was refused", "Refused: ", "Not completed: "))
+    is_list = sentence.text.startswith(("“{action}” was refused", "Refused: ", "The cluster did not complete "))
     return items_of(sentence.params[0][1]) if is_list else ()
 
 
@@ -74,7 +74,10 @@ def _left_to_narrate(ledger: Ledger) -> dict[str, tuple[set[str], tuple[str, ...
         "a server outside the cluster": (nodes_outside(ledger, ledger.last), ("is out of the cluster.",)),
         "the loss of quorum": (stopped - dead, ("no quorum", "is out of the cluster.")),
         "an unprotected volume": (set(readings.unreplicated(end)), ("unprotected",)),
-        "a VM without a replica": (set(readings.without_replica(end)), ("no replica", "no current replica")),
+        "a VM without a replica": (
+            set(readings.without_replica(end)),
+            ("no replica", "no current replica", "stays out of date"),
+        ),
         "a pool": ({*readings.offline_pools(end), *readings.nodes_without_pool_copies(end)}, ("storage pool",)),
         "lost data": (set(dict(ledger.lasting_losses)), ("changes are lost", "data loss has no bound")),
         "the longest outage": (

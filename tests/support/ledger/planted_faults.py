@@ -155,7 +155,7 @@ PLANTED_FAULTS = {
         "No interruption",
     ),
     "the ending blames the latest action": PlantedFault(
-        _OVERLAP, ending, "_cause_title", _with_last_argument(lambda _: 1), "It began with"
+        _OVERLAP, ending, "_cause_title", _with_last_argument(lambda _: 1), "It began at the step"
     ),
     "the ending omits a failed part": PlantedFault(
         _OVERLAP, run_status, "outermost", _with_result(lambda parts: parts[1:]), "omits a broken part"

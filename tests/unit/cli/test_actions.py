@@ -125,7 +125,10 @@ def test_a_saved_scenario_says_what_it_lacks(file):
     result = in_process("simulate", file, "--scenario", "Drill")
 
     assert (result.returncode, result.stdout) == (2, b"")
-    assert result.stderr.decode() == "The scenario “Drill” needs what the design 2+1 does not have: “s2”.\n"
+    assert (
+        result.stderr.decode()
+        == "The scenario “Drill” cannot run, because the variant 2+1 lacks the following: “s2”.\n"
+    )
 
 
 @pytest.mark.slow

@@ -181,8 +181,9 @@ _REASONS: dict[str, Callable[[Claim, ClusterState], object]] = {
     "the servers and storage that are left have no room, so new hardware is needed": lambda _, state: _has_failed(
         state, "site:", "array:"
     ),
-    "the servers and storage that are left have no room for all of these VMs, "
-    "though single ones may fit": lambda _, state: _has_failed(state, "site:", "array:"),
+    "the remaining servers and storage cannot hold all of these VMs, although some may fit": lambda _, state: (
+        _has_failed(state, "site:", "array:")
+    ),
     "only restored VMs are away, and moving those back is not simulated": lambda claim, state: (
         set() < {vm.id for vm in state.vms if vm.node != claim.ledger.homes[vm.id]} <= _new_vms(state)
     ),

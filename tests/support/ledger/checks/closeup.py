@@ -57,17 +57,20 @@ _STAGES: dict[str, tuple[_Shows, str]] = {
     "{node} makes room for {vm}": (_does("connect"), "target"),
     "Hyper-V creates an empty placeholder VM and reserves {memory} of memory for it.": (_does("connect"), ""),
     "The memory is copied to {node} while {vm} keeps running": (_sends(is_first=True), "target"),
-    "The first round of the pre-copy sends all {memory}.": (_sends(is_first=True), ""),
+    "The first round of copying (pre-copy) sends all {memory}.": (_sends(is_first=True), ""),
     "Memory that {vm} changed meanwhile is copied again": (_sends(is_first=False), ""),
     "{vm} pauses, and the rest of its memory is copied": (_is("paused", "source"), ""),
-    "The blackout begins, and the last dirty pages are sent to {node}.": (_is("paused", "source"), "target"),
+    "In this pause, called the blackout, the last changed memory pages are sent to {node}.": (
+        _is("paused", "source"),
+        "target",
+    ),
     "The settings of {vm} are copied too": (_does("send-state"), ""),
     "The configuration and the CPU and device state are sent to {node}.": (_does("send-state"), "target"),
     "{vm} stops and its memory is saved": (_is("saving", "source"), ""),
     "The VM is unavailable while {memory} are written to its disk.": (_is("saving", "source"), ""),
     "{vm} shuts down": (_is("stopping", "source"), ""),
     "The service of {vm} stops": (_is("stopping", "source"), ""),
-    "{node} is now the owner of its cluster group.": (_is_owned_by_target, "target"),
+    "{node} now owns the VM's cluster group.": (_is_owned_by_target, "target"),
     "{source} hands {vm} over to {target}": (_is_owned_by_target, ""),
     "The memory of {vm} is restored on {node}": (_is("starting", "target"), "target"),
     "The VM is unavailable while {memory} are read from its disk.": (_is("starting", "target"), ""),
@@ -140,7 +143,7 @@ def resource_changes(claim: Claim) -> None:
         claim.expect_names("vm", "vms", {move.vm})
 
 
-@checks(IN_CAPTIONS, "Pre-copy resends the dirty pages in {n} more round.")
+@checks(IN_CAPTIONS, "The changed memory pages are sent in {n} more round.")
 def later_rounds(claim: Claim) -> None:
     vm_id = _move(claim).vm
     states = claim.ledger.states[claim.passage.first + 1 : claim.last + 1]

@@ -72,7 +72,11 @@ def longest_downtime(claim: Claim) -> None:
     _expect_longest(claim, [outage for outage in outages if outage.length_us == longest_us])
 
 
-@checks(_IN_ENDING, "Apart from the backup tiers, the longest downtime was {time}.", "An earlier outage lasted {time}.")
+@checks(
+    _IN_ENDING,
+    "The longest downtime was {time}, not counting the VMs that rely on backup.",
+    "An earlier outage lasted {time}.",
+)
 def longest_ended_outage(claim: Claim) -> None:
     _expect_longest(claim, _with_and_without_backup(claim.ledger, ended_outages(claim.ledger)))
 
@@ -111,14 +115,14 @@ def _expect_cause(claim: Claim, outages: list[Span]) -> None:
     expect(is_named, f"it began with {[action.command for action in actions]}")
 
 
-@checks(_IN_ENDING, "It began with “{action}”.")
+@checks(_IN_ENDING, "It began at the step “{action}”.")
 def it_began_with(claim: Claim) -> None:
     expect(claim.passage.says("longest downtime"), "no outage is named before")
     if claim.memory.topic:  # otherwise the sentence before is untrue, and is reported
         _expect_cause(claim, claim.memory.topic)
 
 
-@checks(_IN_ENDING, "The outage began with “{action}”.")
+@checks(_IN_ENDING, "The outage began at the step “{action}”.")
 def outage_began_with(claim: Claim) -> None:
     """The title has counted all that is down, so this is the beginning of the oldest of those outages."""
     lasting = [outage for outage in claim.ledger.outages if not outage.is_over]
@@ -127,7 +131,7 @@ def outage_began_with(claim: Claim) -> None:
     _expect_cause(claim, _with_and_without_backup(claim.ledger, lasting_outages(claim.ledger)))
 
 
-@checks(_IN_ENDING, "The outage of {vms} began with “{action}”.")
+@checks(_IN_ENDING, "The outage of {vms} began at the step “{action}”.")
 def outage_of_some_began_with(claim: Claim) -> None:
     """Where actions overlap, an outage can follow from several. It need not be counted then."""
     own = {turn.number for turn in _turns_named(claim, claim["action"])}
@@ -223,14 +227,14 @@ def were_refused(claim: Claim) -> None:
         _last_refusal(claim, title)
 
 
-@checks(_IN_ENDING, "Not completed: {actions}.")
+@checks(_IN_ENDING, "The cluster did not complete {actions}.")
 def not_completed(claim: Claim) -> None:
     for title in items_of(claim["actions"]):
         turns = _turns_named(claim, title)
         expect(turns and aims.has_left_something(claim.ledger, turns[-1]), f"{title} left nothing behind")
 
 
-@checks(_IN_ENDING, "The race for the witness can also end the other way, with {nodes} out of the cluster.")
+@checks(_IN_ENDING, "If the other side had reached the witness first, {nodes} would be out of the cluster instead.")
 def race(claim: Claim) -> None:
     quorum = claim.state.quorum
     expect(len(quorum.rivals) > 1 and len(quorum.partitions) > 1, "there is no race")

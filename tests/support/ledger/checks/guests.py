@@ -230,7 +230,7 @@ def is_redirected(claim: Claim) -> None:
         claim.expect_names("other", "sites", {design.site_of(side) for pair in pairs for side in pair.arrays_writable})
 
 
-@checks(IN_CAPTIONS, "Access to the Cluster Shared Volume is redirected through {nodes}, which is slower.")
+@checks(IN_CAPTIONS, "Access to the Cluster Shared Volume is slower, because it is redirected through {nodes}.")
 def is_redirected_through(claim: Claim) -> None:
     claim.expect_names("nodes", "nodes", {event.place for event in claim.memory.topic if event.sort == "redirected"})
 

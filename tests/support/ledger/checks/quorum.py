@@ -185,7 +185,7 @@ def votes_are_adjusted(claim: Claim) -> None:
     expect(_names_witness(claim) == bool(new.witness_votes), f"the witness has {new.witness_votes} votes")
 
 
-@checks(IN_CAPTIONS, "The other side could have won the witness too.")
+@checks(IN_CAPTIONS, "The other side might have reached the witness first instead.")
 def is_race(claim: Claim) -> None:
     old, new, _, has_witness = _regroup(claim)
     others = [nodes for nodes in new.partitions if nodes != new.active_members]
@@ -210,8 +210,9 @@ def tie_break(claim: Claim) -> None:
 
 @checks(
     (*IN_CAPTIONS, *AT_THE_END),
-    "The last voting server needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
-    "Windows Server 2012 R2; later versions are assumed to do the same.",
+    "Dynamic quorum does not lower the total below three votes here, so the last voting server has no majority "
+    "without the witness. Microsoft describes this for Windows Server 2012 R2, and we assume that later versions do "
+    "the same.",
 )
 def last_node_needs_witness(claim: Claim) -> None:
     stopped = [quorum for quorum in claim.state.quorums if not quorum.active_members]

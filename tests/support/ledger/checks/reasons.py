@@ -41,12 +41,12 @@ QUOTED = {
     ),
     "They give a rule of the product, and say nothing about the run.": (
         "its group has no Cluster Enabler resource to reverse replication",
-        "its disks are on a Cluster Shared Volume, whose replication a single VM's group cannot reverse",
+        "its disks are on a Cluster Shared Volume, and moving one VM cannot reverse the replication of that volume",
         "the cluster cannot reverse the replication of {lun}; an administrator must do it",
         "a failback stays within a cluster; only a planned failover moves VMs between the sites",
         "each site is a cluster of its own; only a planned failover moves VMs between the sites",
         "a failover that has begun is not cancelled",
-        "{product} needs its mediator for that",
+        "{product} can change the preferred side only while its mediator is reachable",
         "none of its volumes has a preferred side",
     ),
     "They repeat a setting of the design, which no run changes.": (
@@ -302,7 +302,7 @@ _OF_VMS: dict[str, _Holds] = {
         _vm(claim, state).node == _node(claim, state).id
         and readings.conditions(state)[claim.subject] == "paused-critical"
     ),
-    "it is already running on the target": _moves_in("clean-up", "resume"),
+    "it is already running on the destination server": _moves_in("clean-up", "resume"),
     "it has no LUN: its disks are local to {node}": lambda claim, _: not claim.ledger.design.vm(claim.subject).luns,
     "it is not a clustered VM": _is_not_clustered,
     "it is not a VM, and can only be moved offline": lambda claim, _: not claim.ledger.design.vm(claim.subject).is_vm,
@@ -328,7 +328,7 @@ _OF_STORAGE: dict[str, _Holds] = {
     ),
     "the other copy of {lun} cannot be reached": _has_fault,
     "{lun} is not replicating": lambda claim, state: _pairs(claim, state)[0].id in readings.unreplicated(state),
-    "only one side of {lun} is writable until both are synchronized again": lambda claim, state: (
+    "only one copy of {lun} is writable until both copies are synchronized again": lambda claim, state: (
         len(_pairs(claim, state)[0].arrays_writable) < 2
     ),
     "The pair is not replicating.": lambda claim, state: _pairs(claim, state)[0].id in readings.unreplicated(state),
@@ -351,7 +351,7 @@ _OF_STORAGE: dict[str, _Holds] = {
     "the R1/R2 roles cannot be swapped": lambda claim, state: state.no_swap or _has_fault(claim, state),
     "reversing the replication of {lun} fails": lambda claim, state: _pairs(claim, state)[0].id in state.no_swap,
     "the volumes of {pool} are {health}, and must first be Healthy": _is_pool_unhealthy,
-    "reversing replication would also affect {lun}, which {other} is running on": _shares_volume,
+    "reversing replication would also affect {lun}, which {other} is using": _shares_volume,
     "{other} also runs on {lun}, and a disk can be online on only one server": _shares_volume,
     "{other} also runs on {lun}: move that volume to the other site first, and its VMs will follow": _shares_volume,
 }

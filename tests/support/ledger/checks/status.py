@@ -44,7 +44,7 @@ def no_vms(claim: Claim) -> None:
     expect(not claim.ledger.homes, "it has some")
 
 
-@checks(AT_THE_END, "{running} on their original servers", "{running}, {n} on another server")
+@checks(AT_THE_END, "{running} on their original servers", "{running}, {n} of them on another server")
 def count_away(claim: Claim) -> None:
     claim.check_part("running")
     away = claim.ledger.away(claim.last)
@@ -277,7 +277,7 @@ def unreversed(claim: Claim) -> None:
     claim.expect_count(claim.state.replica.unreversed)
 
 
-@checks(AT_THE_END, "{n} VM has no current replica until it is resynchronized in the off-peak window.")
+@checks(AT_THE_END, "The replica of {n} VM stays out of date until it is resynchronized during off-peak hours.")
 def resync_due(claim: Claim) -> None:
     replica = claim.state.replica
     claim.expect_count(set(replica.resync_due).difference(replica.unreversed, replica.copying))

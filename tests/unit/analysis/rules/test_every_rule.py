@@ -856,7 +856,7 @@ def test_proposal_asks_only_for_what_is_still_missing_of_the_witness(design, rem
         ),
         (
             lambda: witness(THIRD, 2, 1),
-            "Remove one server's vote or the witness, so that the number of votes is odd.",
+            "Remove the witness, or take the vote from one server, so that the number of votes is odd.",
         ),
         (
             lambda: with_settings(share(name="Share"), "quorum", mode=QuorumMode.NODE_MAJORITY),

@@ -81,10 +81,10 @@ def test_a_witness_lost_with_its_site_does_not_vote_for_the_other():
 @pytest.mark.parametrize(
     ("era", "witness", "role", "why"),
     [
-        (Era.W2008R2SP1, WitnessPlace.NONE, ServiceRole.DOMAIN_CONTROLLER, "needs them to start"),
-        (Era.W2012, WitnessPlace.NONE, ServiceRole.DOMAIN_CONTROLLER, "start without these VMs"),
-        (Era.W2022, WitnessPlace.CLOUD, ServiceRole.DOMAIN_CONTROLLER, "start without these VMs"),
-        (Era.W2022, WitnessPlace.DISK, ServiceRole.DNS, "start without these VMs"),
+        (Era.W2008R2SP1, WitnessPlace.NONE, ServiceRole.DOMAIN_CONTROLLER, "cannot start without these VMs"),
+        (Era.W2012, WitnessPlace.NONE, ServiceRole.DOMAIN_CONTROLLER, "CSVs can start without these VMs"),
+        (Era.W2022, WitnessPlace.CLOUD, ServiceRole.DOMAIN_CONTROLLER, "CSVs can start without these VMs"),
+        (Era.W2022, WitnessPlace.DISK, ServiceRole.DNS, "CSVs can start without these VMs"),
         (Era.W2022, WitnessPlace.CLOUD, ServiceRole.DNS, "Cloud witness may be unreachable"),
         (Era.W2022, WitnessPlace.THIRD, ServiceRole.DOMAIN_CONTROLLER, "File share witness may be unreachable"),
     ],

@@ -32,7 +32,7 @@ def messages(design):
 
 def test_controllers_on_one_host_are_one_finding():
     assert messages(with_controllers("p1", "p1", set_values=(ValueKind.NODE,))) == [
-        "Domain controllers: DC01 and DC02 run on the same host, P1. Its failure stops the whole service."
+        "Domain controllers: DC01 and DC02 run on the same server, P1. If that server fails, the whole service stops."
     ]
 
 

@@ -28,7 +28,7 @@ def test_deleting_a_vm_keeps_its_scenario_which_says_what_it_lacks(form):
     (scenario,) = after.scenarios
     assert scenario == before.scenarios[0]
     assert str(why_not_playable(scenario, after.designs[0])) == (
-        "The scenario “Drill” needs what the design 2+1 does not have: “vm-02”."
+        "The scenario “Drill” cannot run, because the variant 2+1 lacks the following: “vm-02”."
     )
     assert why_not_playable(scenario, design) is None
 
@@ -43,7 +43,7 @@ def test_everything_that_is_missing_is_named_once():
 
     reason = why_not_playable(Scenario(id="s", name="Drill", sequence=sequence), built(Blueprint(2, 1)))
 
-    assert str(reason).endswith("does not have: “s2”, the witness, and the standby cluster.")
+    assert str(reason).endswith("lacks the following: “s2”, the witness, and the standby cluster.")
 
 
 @pytest.mark.parametrize(

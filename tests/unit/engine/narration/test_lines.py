@@ -82,7 +82,7 @@ def test_an_outage_belongs_to_the_line_at_whose_last_instant_it_began():
 
     _, detail = ending_of(design, played(design, "evacuate site-p", "shutdown site-p", "start site-p"))
 
-    assert "began with “Shut down the primary site”" in str(detail)
+    assert "began at the step “Shut down the primary site”" in str(detail)
 
 
 def test_a_blackout_is_not_called_the_longest_outage_while_every_vm_is_down():
@@ -127,7 +127,7 @@ def test_the_ending_says_when_the_replicas_of_crashed_vms_are_resynchronized():
 
     _, detail = ending_of(design, played(design, "fail site:site-p", "wait 600", "repair site:site-p"))
 
-    assert "80 VMs have no current replica until they are resynchronized in the off-peak window." in str(detail)
+    assert "The replicas of 80 VMs stay out of date until they are resynchronized during off-peak hours." in str(detail)
 
 
 def test_a_move_that_a_failure_cuts_short_leaves_the_outage_to_that_failure():

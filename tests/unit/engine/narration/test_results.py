@@ -34,8 +34,8 @@ def test_a_wait_does_not_repeat_its_time():
 def test_the_longest_outage_belongs_to_the_action_during_which_it_began():
     *_, title, detail = narrated(DESIGN, "migrate vm-01 s1", "shutdown vm-02", "wait 8h", "start vm-02")
 
-    assert title == "All VMs are running, 1 on another server"
-    assert detail == "The longest downtime was 8 h. It began with “Shut down VM-02”."
+    assert title == "All VMs are running, 1 of them on another server"
+    assert detail == "The longest downtime was 8 h. It began at the step “Shut down VM-02”."
 
 
 @pytest.mark.slow
@@ -47,8 +47,8 @@ def test_the_vms_that_stay_have_a_reason_and_a_long_list_is_shortened():
     assert second.startswith("The migration of VM-01 is refused: S1 is paused.")
     assert "Not moved either: VM-02, VM-03, VM-04, and 4 more." in second
     assert detail == (
-        "No VM was interrupted. Not completed: “Drain P1”. The migration of VM-01 is refused: S1 is paused. "
-        "P1 and S1 stay paused for maintenance until an administrator resumes them."
+        "No VM was interrupted. The cluster did not complete “Drain P1”. The migration of VM-01 is refused: S1 is "
+        "paused. P1 and S1 stay paused for maintenance until an administrator resumes them."
     )
 
 

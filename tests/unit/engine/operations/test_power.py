@@ -173,7 +173,7 @@ def test_a_preference_needs_a_product_that_can_change_it():
     without_mediator = design_on(SNAPMIRROR_ACTIVE_SYNC, mediator=MediatorPlace.NONE)
 
     assert refusals(played(cluster(), "prefer array-s")) == ["none of its volumes has a preferred side"]
-    assert "needs its mediator" in refusals(played(without_mediator, "prefer array-s"))[0]
+    assert "only while its mediator is reachable" in refusals(played(without_mediator, "prefer array-s"))[0]
 
 
 def test_vms_with_nowhere_to_go_shut_down_without_trying_and_name_their_node():

@@ -90,16 +90,20 @@ def test_the_vms_of_a_backup_tier_are_off_as_planned_when_their_site_is_lost():
 @pytest.mark.parametrize(
     ("design", "lines", "beginning"),
     [
-        (SAN, "wait 60; shutdown vm-01; fail site:site-p", "The outage of 3 VMs began with “Failure: Primary site”."),
+        (
+            SAN,
+            "wait 60; shutdown vm-01; fail site:site-p",
+            "The outage of 3 VMs began at the step “Failure: Primary site”.",
+        ),
         (
             design_named("small-backup-tier"),
             "fail site:site-p; fail node:s1",
-            "The outage began with “Failure: Primary site”.",
+            "The outage began at the step “Failure: Primary site”.",
         ),
         (
             BACKUP_TIER,
             "planned-failover; fail site:site-s; drain p2; shutdown p1",
-            "The outage began with “Failure: Secondary site”.",
+            "The outage began at the step “Failure: Secondary site”.",
         ),
     ],
     ids=["others went off before", "others went off with them", "others went off later"],
@@ -112,7 +116,7 @@ def test_the_ending_counts_the_vms_of_an_outage_only_if_others_went_off_before(d
 def test_the_ending_names_no_cause_if_two_failures_began_at_once(after_s, is_named):
     text = ending(design_named("small-survivor"), "fail site:site-s", f"fail site:site-p@{after_s}")
 
-    assert ("began with" in text) is is_named
+    assert ("began at the step" in text) is is_named
 
 
 def test_the_ending_says_what_the_vms_wait_for_while_one_of_two_clusters_runs():

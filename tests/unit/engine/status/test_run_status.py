@@ -116,7 +116,7 @@ def test_an_outage_is_blamed_on_its_cause_and_not_on_the_action_during_which_it_
     timeline = played(SPREAD, "fail link:link-lan", "drain p2@5")
     cut, drain = timeline.actions
 
-    assert "It began with “Failure: LAN link”." in plain(ending_of(SPREAD, timeline).text)
+    assert "It began at the step “Failure: LAN link”." in plain(ending_of(SPREAD, timeline).text)
     assert (len(cut.restarted), drain.restarted) == (2, ())
     assert (cut.moved, len(drain.moved)) == ((), 1)
 
@@ -138,7 +138,7 @@ def test_a_failover_reports_the_whole_outage_that_it_ends():
 def test_a_drain_that_cancels_a_migration_has_not_failed_itself():
     narrated = ending(MIRRORED, "migrate vm-01 s1", "drain s1@1")
 
-    assert "Not completed: “Migrate VM-01 to S1”." in narrated
+    assert "The cluster did not complete “Migrate VM-01 to S1”." in narrated
     assert "Drain S1" not in narrated
 
 
@@ -310,7 +310,7 @@ def test_the_outcome_of_one_failure_is_what_became_of_the_vms(line, outcome):
 def test_the_ending_gives_the_reason_only_of_the_last_action():
     lines = ("migrate vm-01 p2", "cancel@1", "shutdown s2")
 
-    assert ending(TWO_VMS, *lines).endswith("Not completed: “Migrate VM-01 to P2”. S2 is switched off.")
+    assert ending(TWO_VMS, *lines).endswith("The cluster did not complete “Migrate VM-01 to P2”. S2 is switched off.")
 
 
 @pytest.mark.parametrize(
@@ -326,12 +326,14 @@ def test_the_cause_is_named_unless_it_is_the_only_action_or_another_part_failed_
     narrated = ending(TWO_VMS, *lines)
 
     assert "The longest downtime was" in narrated
-    assert f"It began with “{cause}”." in narrated if cause else "It began with" not in narrated
+    assert f"It began at the step “{cause}”." in narrated if cause else "It began at the step" not in narrated
 
 
 def test_the_title_is_that_of_a_move_only_if_nothing_has_followed_it():
     assert ending(TWO_VMS, "fail node:s2", "migrate vm-01 p2").startswith("VM-01 is now on P2.")
-    assert ending(TWO_VMS, "migrate vm-01 p2", "fail node:s2").startswith("All VMs are running, 1 on another server.")
+    assert ending(TWO_VMS, "migrate vm-01 p2", "fail node:s2").startswith(
+        "All VMs are running, 1 of them on another server."
+    )
 
 
 def test_a_single_site_that_is_lost_lacks_no_second_copy_and_no_quorum_is_spoken_of():
@@ -386,13 +388,15 @@ def test_a_vm_in_the_blackout_of_its_live_migration_is_as_designed():
 def test_the_cause_of_an_outage_is_not_given_for_vms_that_were_off_before():
     lines = ("fail site:site-p", "fail site:site-s")
 
-    assert "The outage began with “Failure: Primary site”." in ending(TWO_CLUSTERS, *lines)
+    assert "The outage began at the step “Failure: Primary site”." in ending(TWO_CLUSTERS, *lines)
     narrated = ending(TWO_CLUSTERS, "shutdown vm-01", *lines)
-    assert narrated.startswith("All VMs are down. The outage of 3 VMs began with “Failure: Primary site”.")
+    assert narrated.startswith("All VMs are down. The outage of 3 VMs began at the step “Failure: Primary site”.")
 
 
 def test_a_vm_that_is_told_twice_to_shut_down_is_not_counted_as_two():
-    assert "It began with “Shut down VM-01”." in ending(TWO_VMS, "shutdown vm-01", "shutdown vm-01@0", "start vm-01")
+    assert "It began at the step “Shut down VM-01”." in ending(
+        TWO_VMS, "shutdown vm-01", "shutdown vm-01@0", "start vm-01"
+    )
 
 
 def test_a_mediator_is_switched_off_with_its_site_and_has_not_failed():
@@ -412,7 +416,7 @@ def test_an_outage_that_ended_with_the_run_is_no_earlier_one():
 
 
 def test_a_failure_that_was_over_at_once_does_not_share_the_blame_with_the_next():
-    assert "It began with “Failure: server P1”." in ending(MIRRORED, "fail mediator", "fail node:p1")
+    assert "It began at the step “Failure: server P1”." in ending(MIRRORED, "fail mediator", "fail node:p1")
 
 
 @pytest.mark.parametrize(("afterwards", "still_matters"), [("wait 1", True), ("start p1", False)])
@@ -433,14 +437,14 @@ def test_a_vm_that_was_shut_down_on_its_way_has_left_the_node_that_shuts_down():
 def test_a_failure_that_turns_the_race_for_the_witness_is_the_cause_of_the_outage():
     narrated = ending(design_named("active-active"), "fail link:link-lan", "fail link:path-p@5")
 
-    assert "It began with “Failure: witness link “Path P””." in narrated
+    assert "It began at the step “Failure: witness link “Path P””." in narrated
 
 
 def test_a_crash_during_a_shutdown_is_not_blamed_for_the_quorum_that_the_shutdown_loses():
     """The witness disk is at the primary site, and so out of reach of S1."""
     narrated = ending(design_named("disk-witness"), "shutdown p1", "fail vm:vm-01@42.493", "repair quorum:s1@1798")
 
-    assert "It began with “Shut down P1”." in narrated
+    assert "It began at the step “Shut down P1”." in narrated
 
 
 def test_a_volume_move_that_a_failure_has_cut_short_still_matters_later():
@@ -491,7 +495,7 @@ def test_a_witness_that_is_down_with_its_host_is_named_once(failed):
 
 
 def test_the_ending_of_one_failure_and_its_recovery_does_not_name_the_obvious_cause():
-    assert "began with" not in ending(TWO_CLUSTERS, "fail site:site-p", "failover")
+    assert "began at the step" not in ending(TWO_CLUSTERS, "fail site:site-p", "failover")
 
 
 def test_the_ending_does_not_call_vms_uninterrupted_that_were_off_as_planned():

@@ -33,4 +33,6 @@ def test_one_ending_of_a_race_names_the_other(target: str, winner: str) -> None:
 
     detail = str(ending_of(design, run(design, scenario))[1])
 
-    assert detail.endswith(f"The race for the witness can also end the other way, with {winner} out of the cluster.")
+    assert detail.endswith(
+        f"If the other side had reached the witness first, {winner} would be out of the cluster instead."
+    )

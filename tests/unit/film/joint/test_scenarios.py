@@ -202,7 +202,7 @@ def test_no_texts_collide_in_a_disaster_and_return(language):
 def test_a_saved_generated_scenario_says_what_it_lacks(scenario, design, missing):
     reason = why_not_playable(scenario, design)
 
-    assert reason is None if missing is None else str(reason).endswith(f"does not have: {missing}.")
+    assert reason is None if missing is None else str(reason).endswith(f"lacks the following: {missing}.")
 
 
 def test_a_repair_of_several_parts_repairs_those_that_the_variant_has():
@@ -238,7 +238,7 @@ def test_the_protected_vms_lead_after_a_lost_site_and_a_stretched_cluster_return
 
     for course, time in zip(courses, ("2.8 min", "49 min", "8.6 h"), strict=True):
         note = str(course.note).replace("\N{NO-BREAK SPACE}", " ")
-        assert note.startswith(f"Apart from the backup tiers, the longest downtime was {time}.")
+        assert note.startswith(f"The longest downtime was {time}, not counting the VMs that rely on backup.")
         assert next(outages_of(course)).planned_off_count == 40
     stretched = courses[0]
     assert next(outages_of(stretched)).longest_us < 3 * US_PER_MIN
