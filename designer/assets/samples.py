@@ -45,7 +45,7 @@ class Sample(Struct, frozen=True):
     def label(self) -> Message:
         """Its entry in the menu and the search, which also names its group."""
         if self.lesson is None:
-            return msg("Example: {title}", title=self.title)
+            return msg("Example: {question}", question=self.heading)
         return msg("Lesson: {question}", question=self.heading)
 
     @property

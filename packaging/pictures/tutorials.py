@@ -130,7 +130,7 @@ def change(user: User) -> None:
 
 
 def patch_night(user: User) -> None:
-    user.menu("Example: Three variants: 1+1, 2+1 or 2+2")
+    user.menu("Example: How many servers does each site need?")
     user.click("Simulate")
     user.click("Scenario")
     user.pick("Patch night")
