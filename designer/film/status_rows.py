@@ -19,6 +19,7 @@ from designer.model.design import Design
 NOT_AS_DESIGNED = msg("Not as designed")
 _VMS, _QUORUM = msg_in("status", "VMs"), msg_in("status", "Quorum")
 _SECOND_COPY, _DATA_LOST = msg_in("status", "Second copy"), msg_in("status", "Data lost")
+_ALL_COPIES = msg_in("status", "All copies")
 
 
 class StatusRow(Struct, frozen=True):
@@ -98,7 +99,9 @@ def _copy_row(design: Design, state: ClusterState, status: RunStatus) -> StatusR
     is_attacked = state.backup is not None and state.backup.has_encrypted_backups
     if count and is_attacked and any(vm.data is not VmData.SOUND for vm in state.vms):
         return StatusRow(_SECOND_COPY, msg_in("second copy", "does not help"), Role.FAILED)
-    return StatusRow(_SECOND_COPY, value, Role.ONLINE if count == total else Role.PENDING)
+    # A volume that has lost two of its four copies still has a second one.
+    name = _ALL_COPIES if any(pool.copies > 2 for pool in design.pools) else _SECOND_COPY
+    return StatusRow(name, value, Role.ONLINE if count == total else Role.PENDING)
 
 
 def _loss_row(design: Design, state: ClusterState, status: RunStatus) -> StatusRow:

@@ -63,7 +63,7 @@ def test_proposals_are_shown_first_and_only_the_ticked_ones_are_added_in_one_und
     assert len(current_options(controller.project)) == len(controller.project.also_considered)
     window.pages.compare.refresh()
     window.pages.compare.card.findChild(QToolButton, "considered").click()
-    assert "Needs both sites on one campus." in window.pages.compare.card.texts()
+    assert "Needs both sites in one location." in window.pages.compare.card.texts()
     controller.undo()
     assert controller.project == before
 

@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QLabel
 
 from designer.app.document.document_controller import Mode
 from designer.assets.samples import EXAMPLES, LESSONS, sample
+from designer.editing.commands.elements import RemoveElements
 from designer.persistence.files import save
 
 pytestmark = pytest.mark.slow
@@ -64,6 +65,21 @@ def test_the_explanation_gives_way_to_a_selection_and_stays_closed(qtbot, worksp
     qtbot.waitUntil(lambda: workspace.context.translator.language == "cs")
     qtbot.waitUntil(workspace.window.each.guide.isVisible)
     assert not workspace.window.each.guide.example.isVisible()
+
+
+def test_an_unchanged_copy_of_an_example_is_explained_until_it_is_edited(workspace, opened, tmp_path):
+    window, path = opened("article"), tmp_path / "copy.geocluster"
+    path.write_bytes(sample("three-variants").content)
+    controller, note = workspace.controller, window.each.guide.example
+
+    window.files.loader.load_file(path)
+    assert note.isVisible()
+    assert note.text.text() == str(sample("three-variants").shows)
+
+    controller.run(RemoveElements(controller.design_id, ("p2",)))
+    assert not note.isVisible()
+    controller.undo()
+    assert note.isVisible()
 
 
 def test_an_example_that_is_saved_is_the_users_project(workspace, opened, tmp_path):

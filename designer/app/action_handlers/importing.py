@@ -88,7 +88,7 @@ class ImportHandlers(WindowPart):
         dialog = ImportWizard(self._context, Path(path), project, self._window, shown=self._controller.design_id)
         if updates:
             dialog.only_update()
-        elif self._controller.sample is not None:
+        elif self._controller.sample is not None and self._controller.path is None:
             dialog.start_separate_project()
         dialog.accepted.connect(partial(self._import, dialog))
         if then:

@@ -127,7 +127,7 @@ class DocumentController(QObject):
         self._session = Session(project or Project())
         self._path: Path | None = None
         self.sample: OpenSample | None = None
-        """Set while the document is a sample that has not been saved as a file."""
+        """Set while the document is a sample, or a copy of an example, and has not been saved under another name."""
         self._is_open = project is not None
         self._design_id = _first_design(self._session.project)
         self._selection: tuple[str, ...] = ()

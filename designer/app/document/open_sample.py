@@ -2,8 +2,9 @@
 
 from msgspec import Struct
 
-from designer.assets.samples import Sample
+from designer.assets.samples import EXAMPLES, Sample
 from designer.model.project import Project
+from designer.persistence.codec import decode
 
 
 class OpenSample(Struct):
@@ -12,3 +13,11 @@ class OpenSample(Struct):
     about: Sample
     shipped: Project
     is_explained: bool = True
+
+
+def as_example(project: Project) -> OpenSample | None:
+    """Recognise a file that is an unchanged copy of an example, so that it opens with the example's explanation."""
+    for example in EXAMPLES:
+        if project.shows == str(example.shows) and project == decode(example.content, example.name):
+            return OpenSample(example, project)
+    return None

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.file_names import plain_stem
 from designer.app.document.first_ranked import show_first_ranked
-from designer.app.document.open_sample import OpenSample
+from designer.app.document.open_sample import OpenSample, as_example
 from designer.app.document.window_part import WindowPart
 from designer.app.files.external_changes import ExternalChanges
 from designer.app.files.project_saver import ProjectSaver, add_to_recent
@@ -102,7 +102,7 @@ class ProjectLoader(WindowPart):
             return False
         self._saver.back_up_on_next_autosave()  # the file may now hold someone else's work
         self._external.remember(state)
-        self._controller.adopt(project, path)
+        self._controller.adopt(project, path, sample=as_example(project))
         add_to_recent(self._context.preferences, path)
         return True
 

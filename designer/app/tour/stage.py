@@ -56,7 +56,7 @@ class TourStage:
     def shows_sample(self) -> bool:
         """Whether the open project is the sample that the cards describe."""
         sample = self._controller.sample
-        return sample is not None and sample.about is THREE_VARIANTS
+        return sample is not None and sample.about is THREE_VARIANTS and self._controller.path is None
 
     def has_drawn_node(self) -> bool:
         """Whether the variants have more nodes than those of the sample."""

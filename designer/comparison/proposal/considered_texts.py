@@ -21,7 +21,7 @@ DRAWBACKS_TITLE = msg("What each kind of storage gives up")
 
 _NAMES_IN_ANY_LANGUAGE = replace(ENGLISH_NAMES, one_site="{nodes}+0")
 _REASONS = {
-    Rejection.ONE_LOCATION: msg("Needs both sites on one campus."),
+    Rejection.ONE_LOCATION: msg("Needs both sites in one location."),
     Rejection.CAMPUS_IS_SIMPLER: msg("In one location, a campus cluster is simpler: one pool, and no replication."),
     Rejection.CANNOT_BE_BUILT: msg("Cannot be built for these requirements."),
     Rejection.TOO_FAR: msg("The latency between the sites is too high."),

@@ -197,7 +197,7 @@ def _obstacle(rival: Assessment, first: Assessment) -> Message | None:
         return msg("has servers that its storage product does not support")
     if is_too_far(rival) and not is_too_far(first):
         if exceeds_one_location(rival.design):
-            return msg("needs both sites on one campus")
+            return msg("needs both sites in one location")
         return msg("cannot replicate synchronously between these sites")
     if rival.cannot_mirror and not first.cannot_mirror:
         return msg("cannot work with the available bandwidth")

@@ -10,7 +10,7 @@ from designer.engine.kernel.state import VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.resilience.failover.protected_network import is_protected
 
-_SOURCE = "docs/model/failures.md#a-node-that-no-client-reaches; S620"
+_SOURCE = "docs/model/failures.md#a-server-that-no-client-reaches; S620"
 _STAYS_UNREACHABLE = msg("It would stay unreachable on this server.")
 
 

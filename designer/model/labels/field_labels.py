@@ -341,7 +341,7 @@ _LABELS: dict[str, Message] = {
     "memory_mib": msg("Memory"),
     "shares_routes": msg("Carried by the routes"),
     "host_isl_mbit": msg("Inter-switch link for host paths"),
-    "one_location": msg("Both sites on one campus"),
+    "one_location": msg("Both sites in one location"),
     "evacuation_s": msg("Time to empty a site"),
     "vm_traffic_mbit": msg("Inter-site traffic per VM"),
     "max_link_mbit": msg("Available bandwidth per circuit"),

@@ -115,7 +115,7 @@ class TargetPage(QWidget):
         self.era = add_version_box(form, self._context)
         self.button, self.options = add_setup_button(form, self._context), ProductOptions(self._context, form)
         self.volumes = form.number(msg("Number of CSVs"), 0, _MAX_VOLUMES)
-        self.one_location = form.flag(msg("Both sites on one campus"))
+        self.one_location = form.flag(msg("Both sites in one location"))
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)
         form.heading(msg("Servers"))

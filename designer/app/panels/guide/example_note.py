@@ -11,7 +11,7 @@ from designer.drawing.graphics.ink import Face, Role
 
 
 class ExampleNote(Panel):
-    """Shown until the user closes it, or saves the example as their own project."""
+    """Shown until the user closes it, or makes the example their own by editing its variants or saving it elsewhere."""
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__(padding=2 * UNIT)
@@ -24,10 +24,12 @@ class ExampleNote(Panel):
         self.column.setSpacing(UNIT)
         extend(self.column, head, self.text)
         controller.path_changed.connect(self.follow_sample)
+        controller.document_changed.connect(self.follow_sample)
 
     def follow_sample(self) -> None:
         sample = self._controller.sample
-        if sample is None or sample.about.lesson is not None or not sample.is_explained:
+        is_as_shipped = sample is not None and self._controller.project.designs is sample.shipped.designs
+        if sample is None or sample.about.lesson is not None or not (sample.is_explained and is_as_shipped):
             self.hide()
             return
         self.heading.setText(self._context.text(sample.about.heading))

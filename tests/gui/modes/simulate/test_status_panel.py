@@ -43,7 +43,10 @@ def test_status_follows_the_playhead_and_a_card_adds_its_failure_after_the_line(
     status = page.view.status
 
     page.column.go_to_line(1)
-    drained, off = "reduced: server, site, link, storage", "reduced: server, site, link, storage, witness"
+    drained, off = (
+        "weaker against server, site, link, storage failure",
+        "weaker against server, site, link, storage, witness failure",
+    )
     qtbot.waitUntil(lambda: protection(page) == [drained, off, drained, "full"])
 
     values = ["10 of 10 running", "2 of 3 votes", "0 of 4 volumes", "none"]
