@@ -89,7 +89,7 @@ def test_a_card_names_the_missed_target_and_judges_no_empty_design(show_cards, c
 
     assert texts(cards)[0].startswith("Misses ")
     assert "Too small" not in texts(cards)[0]
-    assert "A server fails (missed)" in texts(cards)[0]
+    assert "A server fails (target missed)" in texts(cards)[0]
     assert texts(cards)[1] == "The design is not finished."
 
 

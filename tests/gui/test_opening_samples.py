@@ -79,6 +79,7 @@ def test_an_unchanged_copy_of_an_example_is_explained_until_it_is_edited(workspa
     controller.run(RemoveElements(controller.design_id, ("p2",)))
     assert not note.isVisible()
     controller.undo()
+    controller.select(())
     assert note.isVisible()
 
 

@@ -75,7 +75,7 @@ _OTHER_QUANTITIES = (
     # How a move's time adds up
     r"^(T ?)+$|The whole move T|running for T|whole switch takes T|consecutive live migrations, about T",
     # Backup
-    r"immutable for T|up to T back|window (is|of) T( \(T\))?|(It|daily backup( copy)?|full copy) takes T",
+    r"immutable for T|backups? go(es)? back T|window (is|of) T( \(T\))?|(It|daily backup( copy)?|full copy) takes T",
     # Moving the VMs in
     r"with T for copying|\w+ \(T\)",
     # Settings that differ from Windows' defaults
@@ -469,6 +469,8 @@ def _requirements_are_printed_whole(facts):
         status = row.status or ""
         if status == "missed" and (row.is_finding or row.is_total_loss):  # neither is a target
             status = "error" if row.is_finding else "total data loss"
+        elif status == "missed" and row.is_target:
+            status = "target missed"
         expected = {"Required": plain(row.required), "Result": plain(row.whole_result), "Status": status}
         for column, text in expected.items():
             cell = cells.get((title, column))

@@ -240,21 +240,24 @@ _ABOUT_IMPORTED_CLUSTER: dict[str, _Condition] = {
     r"The inventory does not describe the volumes,": _has_only_synchronous_mirrors,
     r"The inventory does not say whether the arrays have a mediator,": _lacks_mediator,
     r"Each VM has one dedicated LUN,": _has_own_replicated_luns,
-    r"Nodes run (?P<system>.+)\.$": _runs_system,
-    r"Nodes of unknown size have (?P<memory>[^:]+):": _has_nodes_of_assumed_memory,
-    r"Nodes with unknown CPUs .*\((?P<count>[\d,]+) vCPUs\)": _has_nodes_widened_for_vm,
-    r"The inventory lists no hosts; (?P<count>\d+) nodes": _has_planned_nodes_at_both_sites,
-    r"The inventory has no host for one of the sites; .*?(?P<count>\d+) node": _has_planned_copies_of_largest_host,
+    r"(Server|Node)s run (?P<system>.+)\.$": _runs_system,
+    r"(Server|Node)s of unknown size have (?P<memory>[^:]+):": _has_nodes_of_assumed_memory,
+    r"(Server|Node)s with unknown CPUs .*\((?P<count>[\d,]+) vCPUs\)": _has_nodes_widened_for_vm,
+    r"The inventory lists no hosts; (?P<count>\d+) (server|node)s": _has_planned_nodes_at_both_sites,
+    r"The inventory has no host for one of the sites; .*?(?P<count>\d+) \w": _has_planned_copies_of_largest_host,
     r"The collector got no answer from (?P<hosts>.+), so their hardware is unknown": _has_hosts_of_unknown_size,
     r"The cluster uses Storage Spaces Direct, but": lambda design, _: not design.pool_by_node,
     r"The pool's drives and CSVs are sized for the VMs, with (?P<count>\d+) copies": _has_pool_copies,
 }
-"""The sentences on the cluster that an import has built of the listed hosts, by their beginnings in English."""
+"""The sentences on the cluster that an import has built of the listed hosts, by their beginnings in English.
+
+Projects of 2.0.0 and earlier have stored them with the word "node".
+"""
 
 _VMS = r".*: (?P<vms>.+)\.$"
 _ABOUT_ANY_VARIANT: dict[str, _Condition] = {
     r"The file share witness is at a third site": _has_share_at_third_site,
-    r"Storage Spaces Direct is assumed to take (?P<memory>.+) on each node": _has_assumed_pool_reserve,
+    r"Storage Spaces Direct is assumed to take (?P<memory>.+) on each ": _has_assumed_pool_reserve,
     r"During a live migration, each VM changes (?P<count>\d+) MiB": lambda design, found: all(
         vm.dirty_mib_s == _count(found) for vm in design.vms
     ),

@@ -176,7 +176,7 @@ def test_a_tooltip_shows_name_kind_and_facts(window: MainWindow) -> None:
 
     tip = window.canvas.overlays.tip
     assert tip.isVisible()
-    assert tip.text().startswith("P1\nnode · Primary site\n96\u00a0GiB · 2×6 cores · ")
+    assert tip.text().startswith("P1\nserver · Primary site\n96\u00a0GiB · 2×6 cores · ")
 
     under_it = tip.geometry().center()
     assert viewport.childAt(under_it) is not tip

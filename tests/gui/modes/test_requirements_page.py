@@ -134,8 +134,8 @@ def test_a_variant_that_differs_is_named_and_follows_on_request(page, controller
 @pytest.mark.parametrize(("link", "count"), [("0", 2), ("1", 5)])
 def test_the_user_chooses_whose_vms_win_and_sees_the_effect(page, controller, link, count):
     controller.adopt(pair(vms=5), None)
-    assert "1+1 in all (deletes 3 VMs)" in page.vm_note.text()
-    assert "2+1 in all (adds 3 VMs)" in page.vm_note.text()
+    assert "“1+1” in all variants (deletes 3 VMs)" in page.vm_note.text()
+    assert "“2+1” in all variants (adds 3 VMs)" in page.vm_note.text()
 
     page.vm_note.linkActivated.emit(link)
     assert [len(design.vms) for design in controller.project.designs] == [count, count]

@@ -56,7 +56,7 @@ def test_explain_names_who_accepted_this_finding_and_not_another_of_its_rule(pan
     _choose(panel, node_id)
     panel.explain()
 
-    assert ("You accepted this: Leased – Eva" in _read_card()) is is_accepted
+    assert ("Accepted: Leased – Eva" in _read_card()) is is_accepted
 
 
 def test_a_row_starts_with_the_severity_in_words_and_ends_with_the_rule(panel) -> None:

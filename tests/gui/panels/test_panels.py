@@ -77,7 +77,7 @@ def test_a_tooltip_says_what_a_row_is(window: MainWindow, workspace: Workspace) 
 
     shown = QTextDocumentFragment.fromHtml(QToolTip.text()).toPlainText()
     QToolTip.hideText()
-    assert shown.startswith("<b>\nnode · Primary site\n")
+    assert shown.startswith("<b>\nserver · Primary site\n")
     assert "2×6 cores · 3 VMs" in shown
 
 
@@ -99,7 +99,7 @@ def test_a_design_is_edited_from_the_tree_alone(window: MainWindow, workspace: W
     tree.tree.setCurrentItem(tree._items["site-s"])
 
     QTest.keyClick(tree.tree, Qt.Key.Key_Insert)
-    QTest.keyClick(QApplication.activePopupWidget(), Qt.Key.Key_N)
+    QTest.keyClick(QApplication.activePopupWidget(), Qt.Key.Key_S)
     assert controller.selection == ("s2",)
     assert tree.tree.currentItem() is tree._items["s2"]
 

@@ -39,8 +39,8 @@ function Invoke-Checklist([string] $Title, [string[]] $Told) {
     if ($Title -like 'Restore the inter-site links*') { Restore-MockLinks }
     if ($Title -like 'Restore the*links first*') { if ((Get-MockState).LostSite) { Start-MockSite } }
     if ($Title -like 'Mirror the volumes*') { Start-MockMirror }
-    if ($Title -eq 'Drain the node') { Move-MockRoles $NodeName }
-    if ($Title -eq 'Maintain the node' -or $Title -like 'Restore the*links*') { Write-MockVoters }
+    if ($Title -eq 'Drain the server') { Move-MockRoles $NodeName }
+    if ($Title -eq 'Maintain the server' -or $Title -like 'Restore the*links*') { Write-MockVoters }
     switch -Regex ($Told) {
         'Shut down the clustered VMs in Failover' { (Get-MockState).Roles.ForEach({ Stop-ClusterGroup $_.Name }) }
         'as a Physical Disk resource of the same name' {
@@ -74,7 +74,7 @@ function Test-Result([string] $Expected) {
         'Every (VM|role) is Online' { if ($roles.Where({ $_.State -ne 'Online' })) { return $false } }
         'No VM or other role is running' { if ($roles.Where({ $_.State -eq 'Online' })) { return $false } }
         'The witness is Online' { if (($Commands, $Looks).ForEach({ "$_" }) -match 'QuorumResource.*State' -and (Get-ClusterQuorum).QuorumResource.State -ne 'Online') { return $false } }
-        'Every node is Up' { if ($mock.Nodes.Where({ $_.State -ne 'Up' })) { return $false } }
+        'Every server is Up' { if ($mock.Nodes.Where({ $_.State -ne 'Up' })) { return $false } }
     }
     $true
 }
@@ -96,10 +96,10 @@ function Read-Host([string] $Prompt) {
     if ($Prompt -like 'Carry out*') {
         if ($Told -like 'Skip this step if the arrays already*' -and (Test-MockPreferred)) { return 'n' }
         if ($Told[0] -match 'Where: (.+?)\.') { Connect-MockArray $Matches[1] }
-        $consoles = $Told[0] -like '*the console of every node*' ? $mock.Lab.Servers.Name : ''
+        $consoles = $Told[0] -like '*the console of every server*' ? $mock.Lab.Servers.Name : ''
         $waiting = @($mock.Nodes.Where({ $_.State -eq 'Down' -and $_.Site -ne $mock.LostSite }).ForEach({ $_.Name }))
-        if ($Title -eq 'Force quorum on one node') { $consoles = $waiting[-1] }
-        if ($Title -eq 'Join the other running nodes') { $consoles = $waiting }
+        if ($Title -eq 'Force quorum on one server') { $consoles = $waiting[-1] }
+        if ($Title -eq 'Join the other running servers') { $consoles = $waiting }
         # An act that is resumed does every step twice, as if it had stopped just before the step's end.
         foreach ($console in @($consoles) * ($act.IsResumed ? 2 : 1)) {
             $env:COMPUTERNAME = $console

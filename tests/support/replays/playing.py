@@ -123,7 +123,7 @@ def _against_words(design, row, timeline):
     if row.id == RowId.EVACUATION and "not possible" not in text:
         if plain(duration_text(timeline.actions[0].busy_us)) not in text:
             yield f"the site is empty after {timeline.actions[0].busy_us} us, but the row reads {text!r}"
-        stopped = re.search(r"(\d+) other VMs? cannot move", text)
+        stopped = re.search(r"(\d+) (?:other )?VMs? cannot move", text)
         if int(stopped[1] if stopped else 0) != len(timeline.actions[0].stayed):
             yield f"{timeline.actions[0].stayed} stay, but the row reads {text!r}"
 

@@ -66,7 +66,7 @@ def test_a_cluster_without_priorities_has_no_order_of_tiers():
 def test_a_missed_target_names_its_tier(replica):
     assert missed(replica) == {("ERP", "rto"), ("ERP", "rpo")}
     assert all("ERP" in str(result_sentence(check)) for check in replica.missed_targets)
-    assert "ERP (missed)" in str(quotes.verdict(replica, judged_table(replica)).reason)
+    assert "ERP (target missed)" in str(quotes.verdict(replica, judged_table(replica)).reason)
     assert "4 VMs stay off as planned" in plain(drawbacks(replica)[-1])
     assert "targets are missed for ERP" in plain(drawbacks(replica)[-1])
 

@@ -408,7 +408,7 @@ def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, 
 @pytest.mark.parametrize(
     ("command", "line"),
     [
-        ("check", r"ST01 +error, accepted +array-p, array-s +CLARiiON P and CLARiiON S"),
+        ("check", r"ST01 +error, accepted +array-p, array-s +.*CLARiiON P and CLARiiON S"),
         ("failures", r"\nsite:site-p +QT\b.*62\smin +No partition has quorum"),
         ("compare", r"A site is lost: \+ All 6 VMs stop for 62\smin"),
     ],

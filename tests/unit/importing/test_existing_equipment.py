@@ -244,7 +244,7 @@ def test_an_owned_array_of_unknown_capacity_does_not_grow(tmp_path: Path) -> Non
 @pytest.mark.parametrize(("memory_gib", "assumed"), [(80, ["memory", "cpu"]), (256, None)])
 def test_an_older_project_has_its_made_up_hosts_marked(memory_gib: int, assumed: list[str] | None) -> None:
     node: dict[str, Any] = {"name": "hv1", "memory_mib": memory_gib * 1024, "sockets": 2, "cores_per_socket": 8}
-    note = "Servers of unknown size have 80\u00a0GiB: enough for either site to run all VMs after one server fails."
+    note = "Nodes of unknown size have 80\u00a0GiB: enough for either site to run all VMs after one node fails."
     document = {
         "designs": [{"nodes": [node]}],
         "estate": {"hosts": [{"name": "HV1.corp.example", "cores": None, "memory_mib": None}]},

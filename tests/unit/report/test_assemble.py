@@ -120,7 +120,7 @@ def test_the_failure_table_shows_the_trap_of_two_plus_one(evidence: Evidence) ->
     assert outcome == "Manual failover (quorum lost; replication stops)"
     assert outage == "62\u00a0min"
     assert lost == "none"
-    assert "No partition has quorum: 2 of 3 votes are needed" in why
+    assert "No partition has quorum: it takes 2 of the 3 votes" in why
 
 
 @pytest.mark.slow
@@ -325,7 +325,7 @@ def test_the_high_level_design_of_the_article_names_the_unsupported_product_once
     texts = [shown(text) for text in texts_of(document)]
 
     assert [text for text in texts if "SRDF/CE" in text] == ["SRDF/CE on MirrorView arrays"]
-    assert sum("need the MirrorView/CE edition" in text for text in texts) == 1
+    assert sum("is sold as MirrorView/CE" in text for text in texts) == 1
 
 
 @pytest.mark.slow
@@ -351,7 +351,7 @@ def test_the_glossary_explains_the_words_that_occur_and_no_others(evidence: Evid
 
     assert {"quorum", "LUN", "R1, R2", "RTO", "Live Migration"} <= terms
     assert "RTO" not in glossary(alone)
-    assert "node" in glossary(alone)
+    assert "server" in glossary(alone)
 
 
 def test_equal_projects_have_equal_fingerprints_and_a_changed_word_another() -> None:

@@ -10,7 +10,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import translations_of
 
 _ABOUT_DESIGN = re.compile(
-    r"Nodes |Hosts are |\d+ hosts? outside |Values missing for some hosts|Unless the inventory |Each VM has "
+    r"Servers |Nodes |Hosts are |\d+ hosts? outside |Values missing for some hosts|Unless the inventory |Each VM has "
     r"|The inventory (has no host|lists no hosts|names)|The VMs (stay|of)"
 )
 """An import stores these sentences beside the others, with nothing but the wording to tell them apart."""

@@ -59,7 +59,7 @@ def server_row(workspace):
 def test_a_list_is_loaded_with_a_markup_as_one_edit(window, ask, workspace):
     before = workspace.controller.project
     dialog = ask(LIST.format(currency="CZK"))
-    assert "from 1 product. 1 more row is offered under Other cost." in dialog.contents.text()
+    assert "1 product from this list. 1 more row is offered under Other cost." in dialog.contents.text()
     assert (dialog.fields.rates, workspace.controller.project) == ({}, before)
 
     dialog.fields.markup.setText("12,5 %")

@@ -89,7 +89,7 @@ def test_set_memory_that_is_too_small_is_enlarged_in_an_up_to_date_variant():
 
     improvement = ranking_of(project).improvements[0]
 
-    assert "of memory in S1, 2+1 would meet every target" in str(improvement.text)
+    assert "of memory in S1, variant 2+1 would meet every target" in str(improvement.text)
     assert generate(improvement.design) is improvement.design
 
 

@@ -120,5 +120,5 @@ def test_update_states_the_target(tmp_path, distance_km, answer):
 
     done = in_process("update", file, "-o", file, "--restart-on-site", answer)
 
-    assert f"restart on site: {answer}".encode() in done.stdout
+    assert f"restart at their own site: {answer}".encode() in done.stdout
     assert load(file).designs[0].requires_restart_on_site is (answer == "yes")

@@ -161,7 +161,7 @@ def test_an_import_of_any_storage_is_what_propose_gives(tmp_path):
     done = in_process("import", "vms.csv", "-o", "p.geocluster", "--nodes", "auto", "--storage", "any", cwd=tmp_path)
 
     project = load(tmp_path / "p.geocluster")
-    assert b"Needs both sites on one campus." in done.stdout
+    assert b"Needs both sites in one location." in done.stdout
     assert len(project.designs) == len(current_options(project)) == 4
     assert edited(project, proposal_command(propose(project))) is project
 

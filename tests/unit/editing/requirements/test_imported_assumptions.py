@@ -8,6 +8,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.today import MarkToday
 from designer.editing.commands.variants import DuplicateDesign, ReplaceRegisterEntry
 from designer.editing.requirements.imported_assumptions import entries_for, entries_in_use
+from designer.model.era import Era
 from designer.persistence.files import load
 from designer.planning.blueprint import LAN, Blueprint, WitnessPlace, build
 from tests.support.commands import in_process
@@ -48,6 +49,18 @@ def collected(preferred_site):
 
 def texts(project, design):
     return [entry.text for entry in entries_for(project, design)]
+
+
+def test_a_sentence_that_an_earlier_release_stored_with_the_word_node_still_goes(tmp_path):
+    imported(tmp_path, "vms.csv", VM_LIST)
+    path = tmp_path / "a.geocluster"
+    path.write_text(path.read_text("utf-8").replace("Servers run", "Nodes run"), encoding="utf-8")
+    project = load(path)
+    design = project.designs[0]
+    upgraded = design.evolve(nodes=tuple(node.evolve(os=Era.W2025) for node in design.nodes))
+
+    assert any(text.startswith("Nodes run") for text in texts(project, design))
+    assert not any(text.startswith("Nodes run") for text in texts(project.with_design(upgraded), upgraded))
 
 
 @pytest.mark.parametrize("preferred", ["Plzen", "Brno", ""])

@@ -167,7 +167,7 @@ def test_the_card_names_the_tier_that_loses_data():
     _, text = card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))
 
     assert text.startswith("Misses 1 of")
-    assert "ERP (missed)" in text
+    assert "ERP (target missed)" in text
     assert "9.5 min of data lost" in text
 
 

@@ -47,7 +47,7 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     assert "A link, switch or witness fails" in summary.partition("Open points")[2]
     assert summary.partition("The LAN link fails\n")[2].splitlines()[2] == "seconds (assumed)"
     assert "seconds (assumed)" in text_of(outages_chapter(replica))
-    assert rpo[-2:] == [test.id, "missed"]
+    assert rpo[-2:] == [test.id, "target missed"]
     assert cut[3].endswith("target missed")
     assert plain(test.limit).endswith("No write is lost. The design is expected to miss this limit.")
 

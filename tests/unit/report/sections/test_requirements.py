@@ -39,7 +39,7 @@ def test_what_is_promised_is_met_or_not_and_the_rest_is_not_judged():
     asked, _ = tables(Targets(recovery_s=120, data_loss_s=0))
     judged = {row[0]: row[-1] for row in map(cells_of, asked.rows)}
 
-    assert judged["A site is lost"] == "missed"
+    assert judged["A site is lost"] == "target missed"
     assert judged["A server fails"] == "met"
     assert judged["A VM moves to the other site"] == ""
 

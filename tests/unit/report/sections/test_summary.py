@@ -86,7 +86,7 @@ def test_the_documents_say_that_a_server_stops_a_2_plus_1_while_its_witness_is_d
         if "then a server" in row[0] and "third" in row[0]
     )
 
-    assert row[2].endswith("manual")
+    assert row[2].endswith("manual recovery")
     assert "While the witness is down, one failed server can stop the cluster." in text_of(summary_section(evidence))
 
 

@@ -64,7 +64,7 @@ DECISIONS = {
         SetFact(ID, "host-name", "HV01", "p1"),
     ],
     "Memory per server: 512 GiB → 768 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
-    "Nodes: 1+1 → 2+2.": [AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")],
+    "Servers: 1+1 → 2+2.": [AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")],
     "Storage product: Pure ActiveCluster → Dell PowerStore Metro. "
     "Arrays: 2 × FlashArray → 2 × PowerStore. "
     "SAN protocol: Fibre Channel → iSCSI.": [

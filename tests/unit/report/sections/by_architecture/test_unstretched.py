@@ -153,7 +153,7 @@ def test_two_single_hosts_have_certificates_and_no_cluster():
 def test_a_vm_without_a_replica_is_named():
     name = DESIGNS["3+1"]().vms[0].name
 
-    assert f"restored from a backup: {name}." in chapter("3+1", Profile.HLD, Chapter.STORAGE)
+    assert f"restored from a backup if their site is lost: {name}." in chapter("3+1", Profile.HLD, Chapter.STORAGE)
     assert f"Without a replica\nName\n{name}" in chapter("3+1", Profile.LLD, Chapter.STORAGE)
 
 

@@ -57,7 +57,7 @@ def test_tiers_move_least_critical_first_and_only_replicas_cross_the_link() -> N
         ["ERP", "1", "1", "500 GiB", "36 min", "89 min"],
     ]
     text = text_of(design)
-    assert "at an assumed 2 Gbit/s" in text
+    assert "assume that whole disks are copied at 2 Gbit/s." in text
     assert "runs at up to 800 Mbit/s" in text
 
 
@@ -74,7 +74,7 @@ def test_a_synchronous_mirror_slows_the_copy_and_protects_throughout(link_mbit, 
 
     assert wave_rows(design)[1] == ["Remaining VMs", "1", "1", "200 GiB", time]
     assert "first replication" not in text_of(design)
-    assert "the 1 Gbit/s of a server's management network" in text_of(design)
+    assert "1 Gbit/s, the speed of a server's management network" in text_of(design)
 
 
 def test_batches_fit_the_window_and_a_vm_that_does_not_is_named() -> None:
