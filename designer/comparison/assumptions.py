@@ -215,7 +215,7 @@ def _of_workload(design: Design) -> Iterator[Assumption]:
         statement = sentences(sentence_of(rate), msg("Replication must carry this."))
         yield Assumption(facts.WRITE_RATE, msg("How much the VMs write"), rate, statement, WRITES)
     if design.cluster.requirements.backup is None and not _is_confirmed(design, facts.NO_BACKUP):
-        statement = msg("Yes, so we design none. Only a backup helps against ransomware.")
+        statement = msg("Yes, so backup is out of scope. Only a backup helps against ransomware.")
         yield Assumption(facts.NO_BACKUP, msg("Backup"), msg("not part of this design"), statement, facts.BACKUP.id)
 
 

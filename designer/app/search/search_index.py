@@ -211,7 +211,8 @@ class SearchIndex(QObject):
             text = self._context.text(sample.label)
             names = (msg("Samples"), sample.title, sample.heading)
             translated = (translator(language).render(name) for name in names for language in LANGUAGES)
-            search = folded(" ".join((text, sample.name, *translated)))
+            # A question mark at the start of a search asks for the glossary.
+            search = folded(" ".join((text, sample.name, *translated))).replace("?", "")
             yield PaletteEntry(
                 text, search, partial(self.sample_wanted.emit, sample.name), icon=self._context.icon("book")
             )

@@ -140,6 +140,11 @@ def _lead_sentence(
         return OverviewTopic.WARNINGS, msg(
             "Every variant has VMs that cannot run; {label} has the fewest.", label=label
         )
+    if first.idle_count < rival.idle_count and not first.meets_targets:
+        return OverviewTopic.WARNINGS, msg(
+            "No variant meets every target; {label} ranks first because VMs of the other variants cannot run.",
+            label=label,
+        )
     if first.idle_count < rival.idle_count:
         return OverviewTopic.WARNINGS, msg(
             "{label} ranks first because VMs of the other variants cannot run.", label=label
@@ -406,7 +411,7 @@ def _by_targets(first: Assessment, rivals: Sequence[Assessment], ruled_out: Sequ
     names: dict[str, Message | str] = {"label": label, "rival": rival, "claim": claim}
     if first.meets_targets:
         return msg(
-            "Of the variants compared, only {label} meets {every_target}. Unlike {rival}, it {claim}.",
+            "Of the variants compared, only {label} meets {every_target}, because, unlike {rival}, it {claim}.",
             every_target=every_target(first),
             **names,
         )

@@ -113,7 +113,7 @@ def _data_text(design: Design) -> Message | None:
         return None
     if copying is not Copying.SYNCHRONOUS:
         if has_uncopied_vms(design):
-            return msg("The data of the protected VMs is copied to the other site with a short delay.")
+            return msg("The protected VMs' data reaches the other site after a short delay.")
         return msg("What the VMs write is copied to the other site shortly afterwards.")
     if has_uncopied_vms(design):
         return msg("Everything that the protected VMs write is stored at both sites.")

@@ -147,7 +147,7 @@ def other_tiers_text(project: Project, assessment: Assessment) -> Message | None
     tiers = tuple(group.title for group in tier_groups(assessment.design) if group.is_from_backup)
     if not tiers or not any(risk.other_tiers for risk in assessment.risks if risk.key in keys):
         return None
-    return msg("The {tiers} VMs have only a backup, so they can be down longer and lose more data.", tiers=tiers)
+    return msg("The {tiers} VMs have only a backup and can fare worse.", tiers=tiers)
 
 
 def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:

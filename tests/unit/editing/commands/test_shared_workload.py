@@ -36,7 +36,7 @@ def test_change_of_product_keeps_the_scenario_that_cannot_run_and_says_why():
     assert project.designs[0].pool.copies == 4
     assert project.scenarios == scenarios
     of_array, of_node = (why_not_playable(scenario, project.designs[0]) for scenario in scenarios)
-    assert str(of_array).endswith("does not have: “array-p”.")
+    assert str(of_array).endswith("lacks the following: “array-p”.")
     assert of_node is None
 
 

@@ -27,7 +27,7 @@ def test_one_table_judges_the_tiers():
     table, members, *_ = registers_beside(evidence(), Chapter.SUMMARY).blocks
     statuses = {title.split(": ")[1]: status for title, *_, status in map(cells_of, table.rows) if "lost: " in title}
 
-    assert statuses == {"ERP": "missed", "Standard": "met", "Test": ""}
+    assert statuses == {"ERP": "target missed", "Standard": "met", "Test": ""}
     assert all(count in prose_of(members) for count in ("ERP has 1 VM", "Standard has 3 VMs", "Test has 2 VMs"))
 
 
