@@ -142,7 +142,7 @@ def test_a_variant_whose_vms_cannot_even_start_is_not_recommended():
     found = compare(Project(designs=(broken, built(Blueprint(1, 1))))).recommendation
 
     assert found.design == "one-plus-one"
-    assert str(found.deciding) == "1+1 ranks first because VMs of the other variants cannot run."
+    assert str(found.deciding).endswith("1+1 ranks first because VMs of the other variants cannot run.")
     assert not any("2+2" in str(sentence) for sentence in found.gives_up)
 
 

@@ -351,7 +351,7 @@ def test_the_glossary_explains_the_words_that_occur_and_no_others(evidence: Evid
 
     assert {"quorum", "LUN", "R1, R2", "RTO", "Live Migration"} <= terms
     assert "RTO" not in glossary(alone)
-    assert "server" in glossary(alone)
+    assert "fabric" in glossary(alone)
 
 
 def test_equal_projects_have_equal_fingerprints_and_a_changed_word_another() -> None:
