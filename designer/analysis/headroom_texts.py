@@ -31,7 +31,7 @@ def todays_load_note(design: Design) -> Message | None:
 
 def headroom_text(design: Design, room: Headroom) -> Message:
     """What is free after the loss, or what the VMs lack."""
-    pool, both = room.pool, msg("The memory headroom is {figures}.", figures=today_and_grown(room))
+    pool, both = room.pool, _today_and_grown_sentence(room)
     if not room.lost:
         return both
     lost, nodes, available = design.name_of(room.lost), named(design, pool.nodes), memory_text(pool.available_mib)
@@ -69,6 +69,12 @@ def headroom_text(design: Design, room: Headroom) -> Message:
         msg_n("{n} VM fits on no server.", "{n} VMs fit on no server.", off) if off else None,
         both if room.growth_percent and room.today.percent > 0 else None,
     )
+
+
+def _today_and_grown_sentence(room: Headroom) -> Message:
+    if room.growth_percent and room.percent <= 0 < room.today.percent:
+        return msg("The memory headroom is {today} today, and the planned growth uses it up.", today=room.today.text)
+    return msg("The memory headroom is {figures}.", figures=today_and_grown(room))
 
 
 def today_and_grown(room: Headroom) -> Message:

@@ -277,8 +277,8 @@ def _start_without(design: Design, dependent: set[WitnessKind]) -> Message:
     witness = design.witness
     if witness is not None and witness.kind in dependent and witness_vote_configured(design):
         return msg(
-            "After a full power failure, {witness} may be unreachable until these VMs run. The cluster then starts "
-            "only if enough servers return to form a quorum without the witness.",
+            "The witness ({witness}) depends on them, so it may be unreachable after a full power failure. The "
+            "cluster then starts only if enough servers return to form a quorum without the witness.",
             witness=witness.name,
         )
     return msg(

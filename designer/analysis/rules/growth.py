@@ -20,8 +20,8 @@ def too_few_cores(design: Design) -> Iterator[Observation]:
     most = design.cluster.requirements.vcpus_per_core
     if most is not None and (load := worst_cpu_load(design)) and load.grown.vcpus_per_core > most:
         text = msg(
-            "In the worst case, the VMs run on {nodes}. The number of vCPUs per core is then {ratio}, and the target "
-            "is at most {most}.",
+            "The target for vCPUs per core is at most {most}. In the worst case, with the VMs running on {nodes}, the "
+            "ratio reaches {ratio}.",
             nodes=named(design, load.grown.nodes),
             ratio=after_growth(design, load.grown.ratio_text),
             most=Decimal(most, 2, keep_zeros=False),

@@ -72,9 +72,9 @@ def _shortage_text(design: Design, placement: Placement, off: tuple[VirtualMachi
     }
     if needed > available and (stranded := stranded_vms(design, placement)):
         text = msg(
-            "{event} {nodes} cannot start {vms}. The VMs whose disks can be reached need {needed} of memory to start, "
-            "but only {available} is available. If the disks of {stranded} could be reached too, {needed_by_all} "
-            "would be needed.",
+            "{event} {nodes} cannot start {vms}. Together, the VMs need {needed} of memory to start, but only "
+            "{available} is available. That does not count {stranded}, whose disks are cut off by the failure. If "
+            "those disks were available, {needed_by_all} would be needed.",
             needed=memory_text(needed),
             available=memory_text(available),
             stranded=named(design, ids(stranded)),
@@ -120,8 +120,9 @@ def under_pressure(design: Design) -> Iterator[Observation]:
         yield Observation(
             (worst.node, *worst.squeezed),
             msg(
-                "{event} the VMs on {node} ask for {wanted} of memory, but only {available} is available. The memory "
-                "pressure of {vm} rises to {pressure}. Above {full}, a VM pages to disk.",
+                "{event} the VMs on {node} ask for {wanted} of memory, but only {available} is available. {vm} then "
+                "needs {pressure} of the memory that it gets (its memory pressure). A VM pages to disk only above "
+                "{full}.",
                 event=_event(design, state.lost),
                 node=node,
                 wanted=memory_text(worst.wanted_mib),

@@ -255,9 +255,9 @@ def equal_votes_proposed(design: Design) -> Iterator[Observation]:
     yield Observation(
         ids(surplus),
         msg(
-            "If {nodes} had no vote and a witness were at a third site, each site would have {each} of {total} votes, "
-            "and either could take over automatically. The drawback is that if only the LAN fails, the site that "
-            "reaches the witness first keeps running.",
+            "Either site could take over automatically if {nodes} had no vote and a witness were at a third site. "
+            "Each site would then have {each} of {total} votes. The drawback is that if only the LAN between the "
+            "sites fails, they race for the witness, and either site may be the one that stops.",
             nodes=names,
             each=each,
             total=2 * each + 1,

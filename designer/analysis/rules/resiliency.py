@@ -31,7 +31,7 @@ def long_resiliency_period(design: Design) -> Iterator[Observation]:
         "restarts the VMs. This wait is part of the RTO.",
         period=period_s,
     )
-    assumption = msg("We assume that Windows' default has not been changed.")
+    assumption = msg("We assume that this setting still has its default value.")
     yield Observation(
         (),
         sentences(waits, assumption) if assumes_default_period(design) else waits,

@@ -33,7 +33,8 @@ def members_together(design: Design) -> Iterator[Observation]:
         is_marked_or_placed = any(vm.service_kind or is_fixed(vm, ValueKind.NODE) for vm in members)
         if shares_host and not has_anti_affinity:
             text = msg(
-                "{service}: {vms} run on the same server, {node}. If that server fails, the whole service stops.",
+                "{vms} provide one service ({service}) and run on the same server, {node}. If that server fails, the "
+                "whole service stops.",
                 service=service,
                 vms=vms,
                 node=host.name,
@@ -44,7 +45,8 @@ def members_together(design: Design) -> Iterator[Observation]:
                 yield Observation(ids(members), text, msg("Place them on different servers."))
         elif has_two_sites and is_marked_or_placed and not spans_sites(design, members):
             text = msg(
-                "{service}: {vms} run only at {site}. A failure of that site stops the whole service.",
+                "{vms} provide one service ({service}) and run only at {site}. A failure of that site stops the whole "
+                "service.",
                 service=service,
                 vms=vms,
                 site=design.name_of(host.site),

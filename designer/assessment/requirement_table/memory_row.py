@@ -72,7 +72,7 @@ def _with_case(design: Design, room: Headroom, figure: Message) -> Message:
     if design.is_single_site or room.lost in site_loss_ids(design):
         return figure
     if room.is_on_site and not spans_racks(design):
-        return msg("{figure} at a site that loses a server", figure=figure)
+        return msg("{figure} on site if only a server fails", figure=figure)
     return msg("{figure} if only a server fails", figure=figure)
 
 

@@ -147,7 +147,7 @@ def explain_failover_threshold(vm: str) -> Narration:
 def explain_planned_off(text: Message) -> Narration:
     return Narration(
         text,
-        msg("VMs of this tier do not fail over. They must be restored from backup."),
+        msg("VMs that are protected only by backup do not fail over. They must be restored."),
         msg("Recovery would need memory and a copy of the disks at another site."),
         "docs/tiers.md",
         StepKind.VM_STAYS_OFF,

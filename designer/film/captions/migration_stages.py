@@ -275,7 +275,9 @@ def _swap_caption(episodes: Episodes, move: Episode, step: Step) -> Caption:
     group = step.state.group_of(move.subject)
     if group is not None and group.resource(ResourceKind.ENABLER) is not None:
         swap = msg(
-            "Cluster Enabler swaps R1 and R2, so {array} becomes writable and replication reverses.", array=array
+            "Cluster Enabler swaps the source (R1) and the copy (R2), so {array} becomes writable and replication "
+            "reverses.",
+            array=array,
         )
         return Caption(title, swap)
     return Caption(title, msg("{array} becomes writable, and replication reverses.", array=array))

@@ -150,7 +150,7 @@ def _quorum_kept_caption(cluster: Design, count: Quorum, active_members: tuple[s
         held=side.gathered,
         total=count.total,
     )
-    race = msg("The other side might have reached the witness first instead.") if count.is_race else None
+    race = msg("Both sides raced for the witness, and either could have won.") if count.is_race else None
     return Caption(
         msg("The cluster still has a majority, so it carries on"),
         sentences(votes, race or tie_break_text(cluster, count)),

@@ -124,7 +124,7 @@ _OF_ARRIVALS = {
     Topic.MOVED: msg_n("{who} moves to {nodes} in {time}", "{who} move to {nodes} in {time}", 0),
 }
 _PART_RULES = {
-    LossKind.WITNESS: msg("The witness is the cluster's tie-breaker. It runs no VMs, but votes when servers are lost."),
+    LossKind.WITNESS: msg("The witness runs no VMs. Its vote helps the cluster keep a majority when servers are lost."),
     LossKind.MEDIATOR: msg("If the arrays lose contact with each other, the mediator decides which one continues."),
 }
 

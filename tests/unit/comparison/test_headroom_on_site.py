@@ -43,7 +43,9 @@ def test_the_neighbour_of_a_failed_node_is_judged():
 def test_half_a_percent_is_not_rounded_away_and_is_blamed_on_the_node():
     variant = Assessment(nearly_full())
 
-    assert plain(judged_table(variant).overall(RowId.MEMORY).detail) == "0.5 % stays free at a site that loses a server"
+    assert (
+        plain(judged_table(variant).overall(RowId.MEMORY).detail) == "0.5 % stays free on site if only a server fails"
+    )
     assert list(map(plain, drawbacks(variant))) == ["If a server fails, only 0.5 % of memory stays free."]
 
 

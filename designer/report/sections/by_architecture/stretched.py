@@ -63,14 +63,14 @@ class StretchedWriter(ArchitectureWriter):
                 msg_n("One cluster has {n} server in each rack.", "One cluster has {n} servers in each rack.", primary),
             ).in_document(design)
         at_sites = msg_n(
-            "One cluster has {n} server at the primary site and {secondary} at the secondary.",
-            "One cluster has {n} servers at the primary site and {secondary} at the secondary.",
+            "The cluster has {n} server at the primary site and {secondary} at the secondary.",
+            "The cluster has {n} servers at the primary site and {secondary} at the secondary.",
             primary,
             secondary=secondary,
         )
         in_racks = msg_n(
-            "One cluster has {n} server in the first rack and {secondary} in the second.",
-            "One cluster has {n} servers in the first rack and {secondary} in the second.",
+            "The cluster has {n} server in the first rack and {secondary} in the second.",
+            "The cluster has {n} servers in the first rack and {secondary} in the second.",
             primary,
             secondary=secondary,
         )

@@ -103,7 +103,7 @@ def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:
 def _costs(evidence: Evidence) -> Iterator[Block]:
     """Yield the chart, after a paragraph that also names the close rivals which are no variants."""
     chart = cost_chart(evidence)
-    texts = [msg("The bars show where the money goes in each option.")] if chart else []
+    texts = [msg("The bars show where the money goes in each variant.")] if chart else []
     for rival in evaluated_alternatives(evidence):
         is_close = rival.extra_percent is not None and rival.extra_percent < _CLOSE_PERCENT
         if not rival.design_id and is_close and rival.rejection in BY_COST:

@@ -92,7 +92,7 @@ def bandwidth_need_text(design: Design) -> Message | None:
         return None
     if traffic.route is not None:
         return msg(
-            "A single link must be able to carry {rate} on its own.",
+            "Traffic between the sites needs {rate}, and one link must be able to carry all of it.",
             rate=estimated_rate_text(whole_need_mbit(design, traffic.route)),
         )
     rate = estimated_rate_text(traffic.needed_mbit)

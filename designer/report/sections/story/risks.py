@@ -175,7 +175,7 @@ def votes_risk(assessment: Assessment) -> OfferedRisk | None:
     has_equal_sites = design.node_count(SiteRole.PRIMARY) == design.node_count(SiteRole.SECONDARY)
     consequence = msg("Microsoft advises against that.")
     if is_automatic and not has_equal_sites and not judged_table(assessment).cannot_fail_over:
-        consequence = msg("This keeps failover automatic, but Microsoft advises sites of equal size instead.")
+        consequence = msg("Removing votes makes failover automatic, but Microsoft advises sites of equal size.")
     warning = None
     if any(risk.key == "arbiter-then-server" for risk in assessment.risks):
         warning = msg("While the witness is down, one failed server can stop the cluster.")

@@ -181,7 +181,7 @@ _REASONS: dict[str, Callable[[Claim, ClusterState], object]] = {
     "the servers and storage that are left have no room, so new hardware is needed": lambda _, state: _has_failed(
         state, "site:", "array:"
     ),
-    "the remaining servers and storage cannot hold all of these VMs, although some may fit": lambda _, state: (
+    "the remaining servers and storage do not have room for every VM that needs restoring": lambda _, state: (
         _has_failed(state, "site:", "array:")
     ),
     "only restored VMs are away, and moving those back is not simulated": lambda claim, state: (

@@ -161,7 +161,7 @@ def was_unavailable(claim: Claim) -> None:
 @checks(
     IN_CAPTIONS,
     "{array} takes over the disks of {vm}",
-    "Cluster Enabler swaps R1 and R2, so {array} becomes writable and replication reverses.",
+    "Cluster Enabler swaps the source (R1) and the copy (R2), so {array} becomes writable and replication reverses.",
     "{array} becomes writable, and replication reverses.",
     "The storage fails over, and {array} becomes writable.",
 )

@@ -185,7 +185,7 @@ def votes_are_adjusted(claim: Claim) -> None:
     expect(_names_witness(claim) == bool(new.witness_votes), f"the witness has {new.witness_votes} votes")
 
 
-@checks(IN_CAPTIONS, "The other side might have reached the witness first instead.")
+@checks(IN_CAPTIONS, "Both sides raced for the witness, and either could have won.")
 def is_race(claim: Claim) -> None:
     old, new, _, has_witness = _regroup(claim)
     others = [nodes for nodes in new.partitions if nodes != new.active_members]

@@ -85,8 +85,8 @@ def test_a_witness_lost_with_its_site_does_not_vote_for_the_other():
         (Era.W2012, WitnessPlace.NONE, ServiceRole.DOMAIN_CONTROLLER, "CSVs can start without these VMs"),
         (Era.W2022, WitnessPlace.CLOUD, ServiceRole.DOMAIN_CONTROLLER, "CSVs can start without these VMs"),
         (Era.W2022, WitnessPlace.DISK, ServiceRole.DNS, "CSVs can start without these VMs"),
-        (Era.W2022, WitnessPlace.CLOUD, ServiceRole.DNS, "Cloud witness may be unreachable"),
-        (Era.W2022, WitnessPlace.THIRD, ServiceRole.DOMAIN_CONTROLLER, "File share witness may be unreachable"),
+        (Era.W2022, WitnessPlace.CLOUD, ServiceRole.DNS, "(Cloud witness) depends on them"),
+        (Era.W2022, WitnessPlace.THIRD, ServiceRole.DOMAIN_CONTROLLER, "(File share witness) depends on them"),
     ],
 )
 def test_what_waits_for_clustered_name_services_depends_on_version_and_witness(era, witness, role, why):

@@ -32,7 +32,10 @@ def messages(design):
 
 def test_controllers_on_one_host_are_one_finding():
     assert messages(with_controllers("p1", "p1", set_values=(ValueKind.NODE,))) == [
-        "Domain controllers: DC01 and DC02 run on the same server, P1. If that server fails, the whole service stops."
+        (
+            "DC01 and DC02 provide one service (Domain controllers) and run on the same server, P1. "
+            "If that server fails, the whole service stops."
+        )
     ]
 
 
@@ -41,7 +44,8 @@ def test_controllers_on_one_host_are_one_finding():
 )
 def test_one_site_counts_for_controllers_that_are_placed_or_marked(changes):
     [message] = messages(with_controllers("p1", "p2", **changes))
-    assert "DC01 and DC02 run only at the primary site" in message
+    assert message.startswith("DC01 and DC02 provide one service")
+    assert "run only at the primary site" in message
     assert not messages(with_controllers("p1", "s1", **changes))
     assert not messages(with_controllers("p1", "p2"))
 
