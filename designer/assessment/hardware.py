@@ -53,7 +53,7 @@ class Hardware(Struct, frozen=True):
         if self.unknown_size:
             return with_aside(nodes, self.unknown_size)
         if len(self.lots) > 1:
-            return msg("{nodes} with {size} in total", nodes=nodes, size=_size_text(self.cores, self.memory_mib))
+            return msg("{nodes} with a total of {size}", nodes=nodes, size=_size_text(self.cores, self.memory_mib))
         return msg("{nodes} × {size}", nodes=nodes, size=_size_text(self.lots[0].cores, self.lots[0].memory_mib))
 
     @property

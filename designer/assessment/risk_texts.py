@@ -43,7 +43,7 @@ def line_explanation(design: Design, failure: FailureClass, line: TierLine) -> M
         example = event_name(design, line.effect)
         texts.append(msg("This is the failure of {event}. Others of this kind can be worse.", event=example))
     elif len(line.worst.effects) > 1 and line.recovery.time_s:
-        texts.append(worst_event_sentence(event_name(design, line.effect)))
+        texts.insert(0, worst_event_sentence(event_name(design, line.effect)))
     if not line.is_left_out:
         others = line.worst.worse_in_part(counts_place=failure.parts == ((PartClass.SERVER,),))
         texts += [sentence_of(other_failure_note(design, other)) for other in others]

@@ -41,7 +41,7 @@ _SUBJECTS = (
     (RowId.SITE, r"^If .* fails, .* for a restore"),
     (RowId.SERVER, r"a server fails|failed server|^a server(:|$)"),
     (RowId.COMPONENT, r"a link, switch or witness fails"),
-    (RowId.SITE_SWITCH, r"VM moves|planned failover|\bthe (longest )?pause\b|blackout"),
+    (RowId.SITE_SWITCH, r"VM (moves|can move)|planned failover|\bthe (longest )?pause\b|blackout"),
     (RowId.EVACUATION, r"empt(y|ying|ies|ied)\b|evacuat"),
     (RowId.LATENCY, r"^latency between"),
     (RowId.WRITE_LATENCY, r"^time of a write|slows every write, to"),
@@ -77,7 +77,7 @@ _OTHER_QUANTITIES = (
     # Backup
     r"immutable for T|backups? go(es)? back T|window (is|of) T( \(T\))?|(It|daily backup( copy)?|full copy) takes T",
     # Moving the VMs in
-    r"with T for copying|\w+ \(T\)",
+    r"(with|including) T for copying|\w+ \(T\)",
     # Settings that differ from Windows' defaults
     r"= (\d+ × )?T \(default: (\d+ × )?T\)",
     # Targets, which the slides' notes list
@@ -488,7 +488,8 @@ def _result_without_target_is_told(facts, row, *, is_requirement):
     place = {RowId.PATCHING: "outages/patching", RowId.SITE_SWITCH: "migration/conclusion"}.get(row.id)
     place = "outages/failures" if row.figures else place or f"outages/result-{row.id}"
     text = " ".join(statement.text for statement in facts.at(DOCUMENT, place)).lower()
-    is_quoted = bool(text) if row.figures or row.id == RowId.SITE_SWITCH else plain(row.whole_result).lower() in text
+    parts = [plain(part).lower() for part in (row.result, row.detail) if part is not None]
+    is_quoted = bool(text) if row.figures or row.id == RowId.SITE_SWITCH else all(part in text for part in parts)
     has_result = plain(row.result) not in {"not assessed", "does not apply", "not possible", "cannot work"}
     if has_result and not is_quoted:
         yield f"{place} does not tell of {plain(row.title)}: {plain(row.whole_result)}"
@@ -583,7 +584,7 @@ def _one_variant_is_recommended(facts):
     labels = "|".join(map(re.escape, sorted(facts.tables, key=len, reverse=True)))
     naming = set()
     for statement in facts.for_client():
-        if re.search(r"(?i)recommend|approve|relative to|the cost of|^variant |kind of failure in", statement.text):
+        if re.search(r"(?i)recommend|approve|relative to|the cost of|^variant ", statement.text):
             for label in re.findall(labels, statement.text):
                 naming.add(statement.output)
                 if label != facts.chosen:

@@ -359,7 +359,7 @@ def _article_registers() -> tuple[RegisterEntry, ...]:
         _entry(
             "asm-02",
             RegisterKind.ASSUMPTION,
-            "An R1/R2 swap takes 5 s.",
+            "Reversing the replication (an R1/R2 swap) takes 5 s.",
             reason="Not a vendor's figure; to be measured in the acceptance test.",
             status="open",
         ),

@@ -102,7 +102,7 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
             "60 km vlákna; změřit před uvedením clusteru do provozu.",
         ),
         ("open", "otevřené"),
-        ("An R1/R2 swap takes 5 s.", "Prohození rolí R1/R2 trvá 5 s."),
+        ("Reversing the replication (an R1/R2 swap) takes 5 s.", "Obrácení replikace (prohození rolí R1/R2) trvá 5 s."),
         (
             "Not a vendor's figure; to be measured in the acceptance test.",
             "Není to údaj výrobce; změřit při akceptačním testu.",

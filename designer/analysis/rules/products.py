@@ -443,8 +443,8 @@ def _technology(family: ArrayFamily) -> frozenset[ArrayFamily]:
 _E, _W = Severity.ERROR, Severity.WARNING
 _ASSUMED, _VERIFY = Standing.JUDGEMENT, Standing.TO_VERIFY
 RULES: tuple[Rule, ...] = (
-    Rule("ST01", _E, msg("SRDF/CE on MirrorView arrays"), srdf_on_mirrorview_arrays, ("S33", "S37", "S38")),
-    Rule("ST02", _E, msg("MirrorView/CE on SRDF arrays"), mirrorview_on_srdf_arrays, ("S37", "S38")),
+    Rule("ST01", _E, msg("SRDF/CE cannot manage MirrorView arrays"), srdf_on_mirrorview_arrays, ("S33", "S37", "S38")),
+    Rule("ST02", _E, msg("MirrorView/CE cannot manage SRDF arrays"), mirrorview_on_srdf_arrays, ("S37", "S38")),
     Rule("ST03", _E, msg("Arrays that cannot replicate with each other"), unlike_arrays, ("S33",), _ASSUMED),
     Rule("ST07", _E, msg("Cluster Shared Volumes not supported"), shared_volumes_unsupported, ("S1",)),
     Rule("ST08", _W, msg("Cluster Shared Volumes restricted"), shared_volumes_restricted, (), _VERIFY),

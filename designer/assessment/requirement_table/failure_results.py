@@ -182,7 +182,7 @@ def means_and_time(recovery: Recovery) -> Message:
     """Say whether VMs run again automatically or by hand, and when."""
     time = outage_cell(recovery)
     if recovery.means is Means.MANUAL:
-        return msg("by an administrator, in {time}", time=time)
+        return msg("manual recovery takes {time}", time=time)
     return msg("automatically, in {time}", time=time)
 
 

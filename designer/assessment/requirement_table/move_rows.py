@@ -93,7 +93,7 @@ def _evacuation_result(design: Design, planned: SiteEmptying) -> RequirementRow:
         result = at_planned_load
     else:
         time = duration_text(microseconds(evacuation.time_s))
-        result = msg("{time} to evacuate {site}", time=time, site=design.name_of(evacuation.site))
+        result = msg("{site} evacuates in {time}", time=time, site=design.name_of(evacuation.site))
         if has_evacuation_target(design) or planned.time_s is None:
             details.append(at_planned_load)
 

@@ -55,7 +55,7 @@ def outlook_cards(design: Design, outlook: Outlook, designed: Outlook) -> tuple[
 
 
 def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
-    """Say against which kinds of failure protection is reduced: ``weaker against server, site failure``.
+    """Say against which kinds of failure protection is reduced: ``weaker against failures: server, site``.
 
     The colour is graver if a node is among them, because that failure is the likeliest, and during an outage. An
     outage of all VMs leaves no protection.
@@ -66,7 +66,8 @@ def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
     if not kinds:
         return AS_DESIGNED
     text = msg(
-        "weaker against {kinds} failure", kinds=with_commas(*(worded_for(_KIND_NAMES[kind], design) for kind in kinds))
+        "weaker against failures: {kinds}",
+        kinds=with_commas(*(worded_for(_KIND_NAMES[kind], design) for kind in kinds)),
     )
     is_grave = FailureKind.NODE in kinds or outlook.has_outage
     return ProtectionLevel(Role.FAILED if is_grave else Role.PENDING, text, len(kinds))

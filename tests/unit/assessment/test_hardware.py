@@ -43,4 +43,4 @@ def test_equal_nodes_are_described_by_size_and_unequal_ones_by_totals():
 
     assert str(hardware_of(design).size_text) == "4 servers × 48 cores, 768\u00a0GiB"
     smaller = changed(design, "nodes", "s1", memory_mib=512 * 1024)
-    assert str(hardware_of(smaller).size_text) == "4 servers with 192 cores, 2,816\u00a0GiB in total"
+    assert str(hardware_of(smaller).size_text) == "4 servers with a total of 192 cores, 2,816\u00a0GiB"

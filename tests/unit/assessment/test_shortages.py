@@ -90,7 +90,7 @@ def test_the_articles_choice_meets_its_targets_with_its_error_named():
     first = next(variant for variant in comparison.assessments if variant.design.id == comparison.recommendation.design)
 
     assert plain(status_sentence(first)) == (
-        "2+1 meets every target; 2+1 has the error “SRDF/CE on MirrorView arrays”."
+        "2+1 meets every target; 2+1 has the error “SRDF/CE cannot manage MirrorView arrays”."
     )
-    assert "SRDF/CE on MirrorView arrays" in plain(comparison.recommendation.deciding)
+    assert "SRDF/CE cannot manage MirrorView arrays" in plain(comparison.recommendation.deciding)
     assert "SRDF/CE" in translator("cs").render(quotes.verdict(first, judged_table(first)).reason)

@@ -324,7 +324,7 @@ def test_the_high_level_design_of_the_article_names_the_unsupported_product_once
 
     texts = [shown(text) for text in texts_of(document)]
 
-    assert [text for text in texts if "SRDF/CE" in text] == ["SRDF/CE on MirrorView arrays"]
+    assert [text for text in texts if "SRDF/CE" in text] == ["SRDF/CE cannot manage MirrorView arrays"]
     assert sum("is sold as MirrorView/CE" in text for text in texts) == 1
 
 

@@ -44,8 +44,8 @@ _LIMITS = {
         "different moments."
     ),
     "replica-partition": msg(
-        "Microsoft states that synchronous replication loses no data. We cautiously assume that seconds of data can "
-        "be lost if all links between the sites fail at once; test this before production."
+        "Microsoft states that synchronous replication loses no data. To be safe, we assume that the last few seconds "
+        "of writes can be lost if all links between the sites fail at once. Test this case before going live."
     ),
     "pool-four-copies": _FOUR_COPIES,
     "pool-nested-mirror": _FOUR_COPIES,
@@ -107,7 +107,7 @@ def _sizing(design: Design) -> Iterator[Topic]:
     if design.arrays and (ratio := design.cluster.requirements.data_reduction) > 1:
         yield DATA_REDUCTION.title, DATA_REDUCTION.text(ratio)
     if _assumes_change_rate(design):
-        yield msg("Change rate"), change_text(USUAL_CHANGE_PERCENT)
+        yield msg("Amount of data that changes"), change_text(USUAL_CHANGE_PERCENT)
         factor = BURST_FACTOR if design.replica is None else PEAK_FACTOR
         title = msg("Peak writes") if design.replica is None else msg("Writes in the busiest hour")
         yield title, msg("up to {factor} × the average", factor=_short(factor))

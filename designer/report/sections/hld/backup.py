@@ -112,7 +112,8 @@ def _copy_link(plan: BackupPlan) -> Message:
 def _capacity(plan: BackupPlan) -> Message:
     load = plan.load
     basis = msg(
-        "The VMs hold {data} of data. A full backup of it takes up {full}, and each daily backup adds {increment}.",
+        "The VMs hold {data} of data. After data reduction, a full backup takes up {full} and each daily backup adds "
+        "{increment}.",
         data=gib_text(round(load.used_gib)),
         full=gib_text(round(load.full_gib)),
         increment=gib_text(ceil(load.increment_gib)),
@@ -183,7 +184,14 @@ def _restores_table(assessment: Assessment, plan: BackupPlan, table: Requirement
     """The lines for a lost site and for ransomware quote the table of requirements."""
     design = assessment.design
     one_vm = recovery_by(Restore(plan.repository, (largest_vm_restore(design, plan),)))
-    lines = [(msg("A VM is deleted or corrupted"), msg("The largest VM"), outage_cell(one_vm), loss_cell(one_vm))]
+    lines = [
+        (
+            msg("A VM is deleted or corrupted"),
+            msg("One VM (at worst, the largest)"),
+            outage_cell(one_vm),
+            loss_cell(one_vm),
+        )
+    ]
 
     for row in table.of(RowId.SITE):
         figures = row.figures

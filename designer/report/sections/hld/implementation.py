@@ -72,8 +72,8 @@ def _window(vm_count: int) -> Message:
     times = {"window": time_text(WINDOW_S), "copying": time_text(MOST_COPY_S)}
     if vm_count <= MOST_BATCH_VMS:
         return msg(
-            "The VMs move in batches. We assume a maintenance window of {window} for each batch, with {copying}"
-            " for copying.",
+            "Each wave of VMs moves in one or more batches. We assume a maintenance window of {window} for each "
+            "batch, including {copying} for copying.",
             **times,
         )
     return msg(

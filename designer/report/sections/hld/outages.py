@@ -122,7 +122,7 @@ def _table(evidence: Evidence, table: RequirementTable) -> Table:
     if has_tiers:
         columns.insert(1, Column(msg("Tier"), share=0.2, least=56))
     note = msg("Other combinations of failures can stop VMs too.") if len(shown) < len(combinations) else ""
-    caption = msg("The worst case of each kind of failure in {label}", label=design.label)
+    caption = msg("Variant {label}: the worst case of each kind of failure", label=design.label)
     return Table(caption, tuple(columns), tuple(rows), note, name="failures")
 
 
@@ -230,7 +230,7 @@ def _combination_lines(variant: Assessment, table: RequirementTable, failure: Fa
         explanation = second_failure_explanation(design, failure, effect) if row.figures.recovery else _NO_FAILOVER
         if row.figures.recovery:
             explanation = sentences(
-                explanation, _spared_tiers(effect), worst_event_sentence(event_name(design, effect))
+                worst_event_sentence(event_name(design, effect)), explanation, _spared_tiers(effect)
             )
         tiers = TierLine(row.figures.tiers, failure.worst).title
         return [_quoting(failure.name, tiers, explanation, row.figures)]
@@ -276,7 +276,7 @@ def _own_line(design: Design, table: RequirementTable, failure: FailureClass, li
     if limited and limited.recovery is None:
         return _quoting(failure.name, line.title, _NO_FAILOVER, limited)
     if recovery.loss is LostData.NONE and _strands_data(design, line):
-        return replace(own, data_loss=msg_in("loss of data", "recent writes, if the site is destroyed"))
+        return replace(own, data_loss=msg_in("loss of data", "unreplicated writes, if the site is destroyed"))
     if limited and recovery.loss is LostData.TIMED:
         return replace(own, data_loss=limited.data_loss)
     return own

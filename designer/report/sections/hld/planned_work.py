@@ -40,5 +40,6 @@ def _patching_text(variant: Assessment, table: RequirementTable) -> Message | No
         if variant.design.pools
         else None
     )
-    result = msg("While a server is patched, {result}.", result=row.whole_result)
-    return sentences(explanation, waiting if explanation else None, result)
+    result = msg("While a server is patched, {result}.", result=row.result)
+    detail = None if row.detail is None else sentence_of(row.detail)
+    return sentences(explanation, waiting if explanation else None, result, detail)

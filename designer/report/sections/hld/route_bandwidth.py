@@ -48,9 +48,7 @@ def beyond_steady_traffic(design: Design, need: RouteNeed) -> Iterator[Traffic]:
 
 def _least_rate_basis(need: RouteNeed) -> Message:
     if need.busy_vm is not None:
-        return msg(
-            "the remaining bandwidth; the VM {vm} would not migrate smoothly over a slower link", vm=need.busy_vm
-        )
+        return msg("the link speed at which the VM {vm} migrates smoothly, minus the traffic above", vm=need.busy_vm)
     if need.slow_node is not None:
         return msg("draining {node} in time for maintenance", node=need.slow_node)
     return msg("the minimum link speed for live migration, minus the traffic above")

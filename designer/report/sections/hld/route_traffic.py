@@ -155,8 +155,9 @@ def _mirrored_mib_s(assessment: Assessment) -> float:
 
 
 def _replication(mbit: float, peak_mib_s: float, *, is_assumed: bool) -> Traffic:
-    basis = msg("peak writes of {rate}, plus safety margins", rate=throughput_text(peak_mib_s))
-    return msg("Replication"), _assumed(basis) if is_assumed else basis, mbit
+    rate = throughput_text(peak_mib_s)
+    basis = msg("peak writes of {rate}, plus safety margins", rate=_assumed(rate) if is_assumed else rate)
+    return msg("Replication"), basis, mbit
 
 
 def _backup(mbit: int) -> Traffic:

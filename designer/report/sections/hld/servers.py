@@ -138,7 +138,7 @@ def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
 
 
 def _memory_rows(cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:
-    yield GroupRow(msg("Memory in GiB, and the share that stays free"))
+    yield GroupRow(msg("Memory in GiB (the result is the share that stays free)"))
     for title, pool in cases:
         yield title, str(len(pool.nodes)), _gib(pool.available_mib), *_memory_cells(pool, stages)
 
@@ -172,7 +172,7 @@ def _cpu_rows(
         return
     if all(pool.vcpus_per_core < worst.pool.vcpus_per_core for _, pool in cases):
         cases = (*cases, (msg("After the worst failure") if worst.lost else msg("Normal operation"), worst.pool))
-    yield GroupRow(msg("CPU: cores available, vCPUs needed, and vCPUs per core"))
+    yield GroupRow(msg("CPU: available cores and needed vCPUs (the result is vCPUs per core)"))
     for title, pool in cases:
         loads = ((_number(grown.vcpus), grown.ratio_text) for grown in map(pool.grown, stages))
         yield title, str(len(pool.nodes)), _number(pool.cores), *_load_cells(loads)
@@ -187,7 +187,7 @@ def _cpu_use_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
     worst = worst_cpu_use(design)
     if worst is None:
         return
-    yield GroupRow(msg("Measured CPU use in cores, and the share that is busy"))
+    yield GroupRow(msg("Measured CPU use in cores (the result is the share that is busy)"))
     title = msg("After the worst failure") if worst.lost else msg("Normal operation")
     loads = ((_number(pool.busy_cores), pool.busy_text) for pool in map(worst.pool.grown, stages))
     yield title, str(len(worst.pool.nodes)), _number(worst.pool.cores), *_load_cells(loads)
@@ -195,7 +195,7 @@ def _cpu_use_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
 
 def _disk_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
     if fullest := fullest_volume(design):
-        yield GroupRow(msg("Disk in GiB, and the share that is used"))
+        yield GroupRow(msg("Disk in GiB (the result is the share that is used)"))
         total = total_usage(design)
         usages = {msg("All volumes"): total}
         if any(fullest.grown(percent).text != total.grown(percent).text for percent in stages):

@@ -132,9 +132,8 @@ def every_day_explanation(design: Design) -> Message | None:
         case Copying.SYNCHRONOUS:
             mirrored = SiteText(
                 msg(
-                    "Each write goes to the storage at both sites before the VM is told that it is saved. While the "
-                    "link works, the second copy is therefore complete. In return, every write waits briefly for that "
-                    "link."
+                    "Each write is saved at both sites before it is confirmed to the VM. This delays every write "
+                    "slightly, but the second copy is complete as long as the link between the sites works."
                 ),
                 msg(
                     "Each write goes to drives in both racks before the VM is told that it is saved. Either rack "

@@ -86,8 +86,8 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
         )
     else:
         moves = SiteText(
-            msg("A running VM moves to the other site and pauses for up to {time}", time=time),
-            msg("A running VM moves to the other rack and pauses for up to {time}", time=time),
+            msg("A running VM can move to the other site with a pause of up to {time}", time=time),
+            msg("A running VM can move to the other rack with a pause of up to {time}", time=time),
         )
     return worded_for(moves, variant.design)
 

@@ -84,11 +84,11 @@ def _build(design: Design) -> ImplementationPhase:
     has_backup = backup_plan(design) is not None
     configuring = None
     if replicates and has_backup:
-        configuring = msg("Replication and the backup are set up next.")
+        configuring = msg("The supplier then sets up replication and the backup.")
     elif replicates:
         configuring = msg("Replication is set up next.")
     elif has_backup:
-        configuring = msg("The backup is set up next.")
+        configuring = msg("The supplier then sets up the backup.")
 
     exit_criteria = sentences(
         validated,

@@ -101,7 +101,7 @@ def warning_texts(chosen: Assessment, table: RequirementTable) -> Iterator[Messa
         match row.id, row.kind:
             case RowId.MEMORY, "squeezed":
                 yield msg(
-                    "After the worst single failure, all VMs can run only because Dynamic Memory shrinks their memory."
+                    "After the worst single failure, Dynamic Memory must give the VMs less memory so that they all fit."
                 )
             case RowId.WINDOWS, "ended":
                 yield msg("Support for {version} has ended.", version=row.result)

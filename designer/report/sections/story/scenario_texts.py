@@ -32,8 +32,7 @@ _REPAIR_KEEPS_DATA_NOTE = msg(
     "outage could be longer and more data could be lost."
 )
 _VOLUME_PAUSE_NOTE = msg(
-    "The VMs also pause while their storage switches to the other site. This pause can be longer than in an ordinary "
-    "live migration."
+    "When the storage switches to the other site, the VMs can pause for longer than in an ordinary live migration."
 )
 _MEANINGS = {
     ActionKind.DRAIN: msg("Draining a server moves its VMs to the others."),

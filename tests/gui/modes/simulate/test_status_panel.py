@@ -44,8 +44,8 @@ def test_status_follows_the_playhead_and_a_card_adds_its_failure_after_the_line(
 
     page.column.go_to_line(1)
     drained, off = (
-        "weaker against server, site, link, storage failure",
-        "weaker against server, site, link, storage, witness failure",
+        "weaker against failures: server, site, link, storage",
+        "weaker against failures: server, site, link, storage, witness",
     )
     qtbot.waitUntil(lambda: protection(page) == [drained, off, drained, "full"])
 

@@ -94,7 +94,7 @@ def test_a_busy_vm_gets_the_lowest_rate_at_which_it_converges():
 
     assert (rates(design), need_of(design).busy_vm) == ({5000}, "erp")
     assert not found(design, "MG06")
-    assert "the VM erp would not migrate smoothly over a slower link | 4,960 Mbit/s" in explanation(design)
+    assert "the VM erp migrates smoothly, minus the traffic above | 4,960 Mbit/s" in explanation(design)
     assert rates(with_busy_vm(design, dirty_mib_s=10)) == {1000}
 
 

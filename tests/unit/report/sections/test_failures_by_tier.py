@@ -46,7 +46,7 @@ def test_a_backup_tier_that_loses_its_only_copy_has_its_own_row_in_every_table()
     sheet = rows_by_failure(failure_list(evidence.chosen))["Array P"]
 
     assert high[-1][1:] == [
-        "40 VMs stay off as planned. Recovery is from backup. The worst case is the loss of the primary site.",
+        "The worst case is the loss of the primary site. 40 VMs stay off as planned. Recovery is from backup.",
         "until restored",
         "since the last backup",
     ]

@@ -62,9 +62,9 @@ def test_an_error_is_explained_until_it_is_accepted_with_a_reason():
     accepted = architecture(wrong.evolve(waivers=(Waiver(rule="ST01", reason="The arrays are being replaced."),)))
     (error,) = found(wrong, "ST01")
 
-    assert "Error: SRDF/CE on MirrorView arrays" in text_of(architecture(wrong))
+    assert "Error: SRDF/CE cannot manage MirrorView arrays" in text_of(architecture(wrong))
     assert plain(error.message) in text_of(architecture(wrong))
-    assert "SRDF/CE on MirrorView arrays. The arrays are being replaced." in text_of(accepted)
+    assert "SRDF/CE cannot manage MirrorView arrays. The arrays are being replaced." in text_of(accepted)
     assert "Error: SRDF/CE" not in text_of(accepted)
 
 

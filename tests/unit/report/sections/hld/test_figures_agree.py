@@ -157,4 +157,4 @@ def test_a_lone_node_that_carries_the_replication_is_reported_with_what_it_risks
 
     assert ("whenever S1 is down" in str(warnings_text(evidence.project, evidence.chosen.assessment))) == is_exposed
     assert ("whenever S1 is down" in chapter) == is_exposed
-    assert ("recent writes, if the site is destroyed" in chapter) == is_exposed
+    assert ("unreplicated writes, if the site is destroyed" in chapter) == is_exposed
