@@ -149,7 +149,7 @@ def _name(design: Design, part: PartClass) -> Message:
     if part is PartClass.ROUTE and len(design.network_links) < 2:
         return failure_words_of(design).switch
     if part is PartClass.ROUTE and not design.switches:  # no switch has been evaluated
-        return msg_in("what fails", "a route")
+        return msg_in("what fails", "a network link")
     if part is not PartClass.ARBITER:
         return worded_for(_NAMES[part], design)
     third = design.site_with_role(SiteRole.THIRD)

@@ -25,9 +25,7 @@ _ONLY_IN_RACE = SiteText(
     msg("Whether this happens depends on which site claims the witness's vote first."),
     msg("Whether this happens depends on which rack claims the witness's vote first."),
 )
-_WORSE_IN_RACE = msg(
-    "The result depends on which side reaches the witness first, and this is the worse of the two outcomes."
-)
+_WORSE_IN_RACE = msg("Either side may win the witness's vote. We describe the worse of the two cases.")
 
 
 def line_explanation(design: Design, failure: FailureClass, line: TierLine) -> Message:
@@ -128,7 +126,9 @@ def _harm(design: Design, failure: FailureClass) -> Message:
         causes.append(Cause.SPLIT_BRAIN)
     cause_texts = [mechanisms[cause] for cause in causes]
     if causes == [Cause.SUSPENDED] and effect.data_loss is DataLoss.SECONDS:
-        cause_texts.append(msg("If the volumes are forced online, the last writes made at the other site are lost."))
+        cause_texts.append(
+            msg("If an administrator forces them online at one site, the last writes made at the other site are lost.")
+        )
 
     if effect.loses_quorum and is_some_off:  # the cause is that of the VMs which stay off
         stop = sentence_of(stop_text(design, effect.interrupted_count))

@@ -141,8 +141,8 @@ def adapters_text(design: Design, node: Node) -> Message:
     kinds = {design.network(nic.network).rdma for nic in node.nics}
     return with_commas(
         as_message(tuple(adapters)) if adapters else msg("no adapters"),
-        msg("NICs with RDMA (RoCEv2) and DCB") if Rdma.ROCE in kinds else None,
-        msg("NICs with RDMA (iWARP)") if Rdma.IWARP in kinds else None,
+        msg("the NICs must support RDMA (RoCEv2) and DCB") if Rdma.ROCE in kinds else None,
+        msg("the NICs must support RDMA (iWARP)") if Rdma.IWARP in kinds else None,
     )
 
 
@@ -297,7 +297,7 @@ def _ordered_bandwidth(design: Design, link: ReplicationLink | NetworkLink) -> M
 
 def _supply(km: int, *, is_fibre: bool) -> Message | None:
     if is_fibre:
-        return msg("own fibre with optics")
+        return msg("private fibre with optics")
     return msg("{n}\u00a0km", n=km) if km else None
 
 

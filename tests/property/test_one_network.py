@@ -109,7 +109,7 @@ def test_the_bill_and_the_cable_schedule_have_the_same_links_cables_and_switches
         else:
             ends = re.split(r", and |, | and ", where)
             assert len(ends) == int(count)
-            rate = item.removesuffix(", own fibre with optics").rpartition(", ")[2]
+            rate = item.removesuffix(", private fibre with optics").rpartition(", ")[2]
             circuits += [(end, rate) for end in ends]
     cables = Counter()
     for item, _, count in bill["Cables"]:

@@ -366,7 +366,7 @@ def _quotes(text, row):
     if row is None:
         return not re.search(_FIGURE, text)
     if row.status == "missed":
-        text = text.replace(f"; required: {plain(row.required)}", "")
+        text = text.replace(f". Target: {plain(row.required)}", "")
     expected = _cell_of(row)
     if row.id == RowId.MEMORY and text.startswith("One site only; "):
         expected = f"One site only; if a server fails, {plain(row.detail)}"

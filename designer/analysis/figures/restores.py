@@ -45,7 +45,7 @@ def restore_figures(restore: Restore) -> Message:
         return msg("no backup is left for {vms}", vms=vms)
     time = estimate_text(last.least_s)
     if last.wait_s == inf:
-        time = msg("{time} after new hardware arrives", time=time)
+        time = msg("{time} plus the wait for new hardware", time=time)
     loss = estimate_text(last.rpo_s)
     return msg("the restore of {vms} takes {time} (data loss: {loss})", vms=vms, time=time, loss=loss)
 

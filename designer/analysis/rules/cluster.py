@@ -378,6 +378,13 @@ RULES: tuple[Rule, ...] = (
     ),
     Rule("CL23", _W, msg("Edition not available"), edition_that_does_not_exist, (), Standing.TO_VERIFY),
     Rule("CL47", _W, msg("CPU too old or too new for the Windows version"), unsuitable_cpus, (), _ASSUMED),
-    Rule("CL19", _W, msg("DC or DNS only inside the cluster"), name_services_inside, ("S42",), judges_names=True),
+    Rule(
+        "CL19",
+        _W,
+        msg("Active Directory or DNS runs only in the cluster"),
+        name_services_inside,
+        ("S42",),
+        judges_names=True,
+    ),
     Rule("CL20", _I, msg("LAN and replication share a cable route"), one_cable_path, ("S34",)),
 )

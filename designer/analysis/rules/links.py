@@ -319,7 +319,7 @@ def single_host_path(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (node.id,),
                 msg(
-                    "{node} has {short}. That is too few to keep its disks connected when one component fails.",
+                    "{node} has {short}. It needs more, so that it can reach its disks even when one component fails.",
                     node=node.name,
                     short=short,
                 ),
@@ -328,8 +328,8 @@ def single_host_path(design: Design) -> Iterator[Observation]:
                 else msg("Give {node} two HBAs on two fabrics, with a path through each.", node=node.name),
                 cause=SharedCause(
                     msg(
-                        "Some servers have {short} each. That is too few to keep their disks connected when one "
-                        "component fails.",
+                        "Some servers have {short} each. They need more, so that they can reach their disks even when "
+                        "one component fails.",
                         short=short,
                     ),
                     msg("Give each server an adapter on each of two iSCSI networks, with a path through each.")

@@ -275,7 +275,7 @@ def larger_than_numa_node(design: Design) -> Iterator[Observation]:
         "nodes": named(design, (node.id for node in design.nodes if node.id in small_ids)),
         "numa": memory_text(min(numa_mib[node_id] for node_id in small_ids)),
     }
-    too_small = msg("A NUMA node of {nodes} ({numa}) is too small for {vms}.", **parts)
+    too_small = msg("On {nodes}, a NUMA node has only {numa} of memory, which is too little for {vms}.", **parts)
     slower = msg_n("This VM runs slower there.", "These VMs run slower there.", len(vm_ids))
     yield Observation(
         tuple(vm_ids),

@@ -202,7 +202,7 @@ def _harms(
         first, first_vms = next(iter(by_element.values()))
         vm_ids = {vm.vm for _, vms in by_element.values() for vm in vms}
         explanation = sentences(
-            msg("Suppose that {element} fails.", element=design.name_of(first.element.id))
+            msg("For example, this is what happens if {element} fails.", element=design.name_of(first.element.id))
             if len(by_element) > 1 and not are_routes
             else None,
             _explanation(design, cause, first, tuple(first_vms)),

@@ -16,8 +16,8 @@ AGREE_DELIVERY = msg("Agree on a delivery time for replacement hardware")
 DECIDE_WITNESS = msg("Add a witness at a third site, or accept that an administrator recovers a lost site")
 AGREE_MANUAL = msg("Agree on recovery by an administrator, or have the design changed")
 AGREE_RESTART_ELSEWHERE = SiteText(
-    msg("Agree on a restart at the other site, or order another server"),
-    msg("Agree on a restart in the other rack, or order another server"),
+    msg("Accept that VMs restart at the other site, or add a server"),
+    msg("Accept that VMs restart in the other rack, or add a server"),
 )
 ORDER_OWNERS = msg("Have the nearest servers listed first among the VMs' preferred owners")
 PROTECT_BACKUP = msg("Add an immutable or offline backup")
@@ -107,4 +107,4 @@ def lock_first_backup(time: Message) -> Message:
 
 def change_design(changes: tuple[Message, ...]) -> Message:
     """The ``changes`` have been tried, and the design then meets every target."""
-    return msg("Ask us for these design changes: {changes}", changes=changes)
+    return msg("Ask us to change the design to have {changes}", changes=changes)

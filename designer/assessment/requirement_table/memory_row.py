@@ -81,7 +81,7 @@ def _lacking_with_freed_vms(design: Design) -> Message | None:
     room = worst_headroom_with_freed_vms(design)
     if room is None or room.lacking_mib <= 0:
         return None
-    return msg("{memory} too little if all VMs could fail over", memory=_whole_gib(room.lacking_mib))
+    return msg("{memory} short counting VMs that cannot fail over", memory=_whole_gib(room.lacking_mib))
 
 
 def _whole_gib(size_mib: float) -> Message:

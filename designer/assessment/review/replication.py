@@ -32,8 +32,8 @@ def no_copy_cause(today: Design, findings: OpenFindings) -> ReviewCause | None:
     vm_ids = ids(vm for vm in today.vms if vm.id in subjects)
     volumes = named(today, ids(luns))
     effect = msg_n(
-        "If the site that holds its disks is lost, {vms} stays off, and its data must be restored from a backup.",
-        "If the site that holds their disks is lost, {vms} stay off, and their data must be restored from a backup.",
+        "{vms} stays off if the site with its disks is lost. Its data must then be restored from a backup.",
+        "{vms} stay off if the site with their disks is lost. Their data must then be restored from a backup.",
         len(vm_ids),
         vms=named(today, vm_ids),
     )

@@ -115,7 +115,7 @@ def _moves(task: PlanTask, before: Design, after: Design) -> Iterator[Message]:
     to_other_disks = [vm for vm in vms if vm.luns != before.vm(vm.id).luns and vm.luns]
     for lun_ids, alike in group_by(to_other_disks, lambda vm: vm.luns).items():
         names = names_of(after, [vm.id for vm in alike])
-        yield msg("The disks of {names} go to {volumes}", names=names, volumes=names_of(after, lun_ids))
+        yield msg("Move the disks of {names} to {volumes}", names=names, volumes=names_of(after, lun_ids))
     to_other_node = [vm for vm in vms if vm.node != before.vm(vm.id).node]
     for node_id, alike in group_by(to_other_node, lambda vm: vm.node).items():
         yield msg("Move {names} to {node}", node=after.name_of(node_id), names=names_of(after, [vm.id for vm in alike]))
@@ -171,7 +171,7 @@ def _new_copies(task: PlanTask, before: Design, after: Design) -> Iterator[Messa
             if not isinstance(old, LunPair) or copy.array not in old.arrays:
                 created.setdefault(copy.array, []).append(with_aside(lun.name, gib_text(copy.size_gib)))
     for store_id, volumes in created.items():
-        yield msg("New on {array}: {volumes}", array=after.name_of(store_id), volumes=sorted_list(volumes))
+        yield msg("Create {volumes} on {array}", array=after.name_of(store_id), volumes=sorted_list(volumes))
 
 
 def _cabling(before: Design, after: Design) -> Iterator[Message]:

@@ -38,7 +38,7 @@ class StepGroup(StrEnum):
 
 _GROUP_TITLES = {
     StepGroup.NOW: msg("Now, with the equipment that you have"),
-    StepGroup.AFTER_DELIVERY: msg("After delivery"),
+    StepGroup.AFTER_DELIVERY: msg("After the purchases are delivered"),
     StepGroup.PROOF: msg("Final test"),
 }
 

@@ -27,7 +27,7 @@ from designer.resilience.evaluation.name_lists import sorted_list
 _Names = tuple[Message | str, ...]
 
 _SERVERS_UP = msg("Every server is up, and every VM runs.")
-_SERVER_BACK = msg("Each server is up again, and every copy is in sync, before the next is drained.")
+_SERVER_BACK = msg("The server is up again, and all copies of the data are in sync. Only then drain another server.")
 _WITNESS_ONLINE = msg("The witness is online.")
 _IN_SYNC = msg("The copies are in sync.")
 _FIRST_COPY = msg("The first copy is complete. Wait for it before the next step.")
@@ -106,7 +106,10 @@ _CHECK_AND_WAY_BACK = {
     Work.REMOVE_ROLE: (_VMS_RUN, msg("Add the role again.")),
     Work.MORE_OWNERS: (_NEW_VALUES, _OLD_VALUES),
     Work.OWNERS: (_NEW_VALUES, _OLD_VALUES),
-    Work.TIMEOUTS: (msg("The cluster shows the new values, and no server drops out of it for a day."), _OLD_VALUES),
+    Work.TIMEOUTS: (
+        msg("The cluster shows the new values. During the next day, no server drops out of the cluster."),
+        _OLD_VALUES,
+    ),
     Work.COMPATIBILITY: (_VMS_RUN, _OLD_VALUES),
     Work.SETTING: (msg("The new values are in effect."), _OLD_VALUES),
     Work.VM_HARDWARE: (_VMS_RUN, _OLD_VALUES),

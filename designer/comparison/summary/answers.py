@@ -104,7 +104,7 @@ def circuits(variant: Assessment) -> OverviewAnswer:
     if not ordered:
         return OverviewAnswer(msg_in("circuits", "None"), msg("Nothing is replicated."))
     if is_own_fibre(design):
-        note: Message | None = msg("own fibre with optics")
+        note: Message | None = msg("private fibre with optics")
     elif (limit := variant.latency_limits.strictest) is not None:
         latency = msg("latency up to {time}", time=milliseconds_text(limit.rtt_us))
         note = with_aside(latency, msg("assumed")) if limit.is_assumed else latency

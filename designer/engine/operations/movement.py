@@ -340,6 +340,8 @@ def _refusal_reason(context: EventContext, vm_id: str, target: str) -> Message |
     group = context.group(vm_id)
     if group is not None and group.faults:
         return broken_resource_text(context, group)
+    if context.state.node(target).paused and not context.state.node(target).is_stopping:
+        return msg("the destination, {node}, is paused", node=plan.name(target))
     return pause_obstacle(plan, context.state, target)
 
 

@@ -162,7 +162,10 @@ def _no_quorum_caption(cluster: Design, count: Quorum, *, has_run: bool, has_qua
     if count.strongest is None and has_quarantine:
         return Caption(msg("The cluster stops: every server that still runs is quarantined"))
     if count.strongest is None:
-        return Caption(msg("The cluster stops: no server is left"), rule=msg("It cannot start until servers are back."))
+        return Caption(
+            msg("The cluster stops: no server is left"),
+            rule=msg("The cluster can start again only when enough servers are running."),
+        )
     held, total = count.strongest.gathered, count.total
     if has_run:
         title = msg("The cluster stops, because it has lost its majority")

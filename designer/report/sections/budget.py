@@ -7,7 +7,10 @@ from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Table, highlighted
 from designer.report.stated_cost import CostForm, CostSum, StatedCost
 
-_PRECISION = msg("Estimated prices may be a third lower or higher. The ranges are rounded, so sums are approximate.")
+_PRECISION = msg(
+    "Actual prices may be a third lower or higher than estimated. The amounts are rounded, so they may not add up "
+    "exactly."
+)
 
 
 def cost_sentence(cost: StatedCost) -> Message:

@@ -26,7 +26,7 @@ def stretched_latency(design: Design) -> Iterator[Message]:
     yield from _expected(design, links)
     if assumed := [link for link in links if is_latency_assumed(design, link)]:
         yield msg(
-            "The distance is not known, so the write latency and the times in this document assume {rtt}.",
+            "The distance is not known, so this document assumes a link latency of {rtt}.",
             rtt=_latencies(assumed, with_names=assumed != links),
         )
 

@@ -625,8 +625,8 @@ def _link_fault_text(design: Design, loss: Loss) -> Message:
     match design.find(loss.id):
         case SanLink(node=node_id, array=array_id):
             line = msg("SAN link {node} – {array}", node=design.name_of(node_id), array=design.name_of(array_id))
-        case WitnessPath(name=name):
-            line = msg("witness link “{name}”", name=name)
+        case WitnessPath(name=name, site=site_id):
+            line = msg("witness link “{name}” from {site}", name=name, site=design.name_of(site_id))
         case _:
             line = link_text(design.name_of(loss.id))
     return line if loss.quality is None else _degraded_text(line, loss.quality)

@@ -16,9 +16,9 @@ from designer.resilience.cluster.votes import (
 from designer.resilience.evaluation.name_lists import nodes_opening, nodes_text
 
 LAST_NODE_NEEDS_WITNESS = msg(
-    "Dynamic quorum does not lower the total below three votes here, so the last voting server has no majority "
-    "without the witness. Microsoft describes this for Windows Server 2012 R2, and we assume that later versions do "
-    "the same."
+    "Dynamic quorum does not help here, because it keeps at least three votes in the count. The last voting server "
+    "therefore needs the witness for a majority. Microsoft describes this for Windows Server 2012 R2, and we assume "
+    "that later versions do the same."
 )
 
 

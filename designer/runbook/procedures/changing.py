@@ -66,7 +66,7 @@ def _parts_of(step: PlanStep, dialect: Dialect) -> list[RunbookStep]:
 def _numbered(number: int, step: PlanStep, parts: list[RunbookStep]) -> list[RunbookStep]:
     """Begin with the plan's title, outage and way back, and end with its check."""
     label = msg("Change {n}", n=number)
-    notes = (*filter(None, [step.outage_text]), with_label(msg("Way back"), step.way_back))
+    notes = (*filter(None, [step.outage_text]), with_label(msg("Rollback"), step.way_back))
     if parts[0].title != step.title:
         parts.insert(0, _main(step))
     parts[0] = replace(parts[0], notes=(*notes, *parts[0].notes))

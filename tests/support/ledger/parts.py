@@ -33,7 +33,7 @@ _WITHOUT_NAME = {
     "the mediator": "mediator",
 }
 _WRAPPERS = {"{phrase!s}", "{site!s}", "{name}", "{together} together"}
-_LINKS = {"{name} link", "witness link “{name}”"}
+_LINKS = {"{name} link", "witness link “{name}” from {site}"}
 _SAN_LINK = "SAN link {node} – {array}"
 PART_PHRASES = frozenset({*_PART_NAMES, *_WITHOUT_NAME, *_WRAPPERS, *_LINKS, _SAN_LINK})
 MORE = "more"

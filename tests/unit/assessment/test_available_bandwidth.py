@@ -110,7 +110,7 @@ def test_every_output_has_the_same_words_and_the_figure_of_the_link_needed(form)
     assert missed(design) == [TARGET]
     assert needs in plain(quotes.verdict(variant, judged_table(variant)).reason)
     assert needs in " ".join(map(plain, fit_of(Assessment(project.design(design.id))).lines))
-    assert f"{needs}; required: at most 50 Mbit/s" in " ".join(map(plain, texts_in((summary_section(evidence),))))
+    assert f"{needs}. Target: at most 50 Mbit/s" in " ".join(map(plain, texts_in((summary_section(evidence),))))
     table = " ".join(map(plain, texts_in((requirements_table(evidence),))))
     assert f"at most 50 Mbit/s per circuit {needs}" in table
 

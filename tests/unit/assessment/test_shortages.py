@@ -62,7 +62,7 @@ def test_a_link_below_the_average_writes_is_named_with_both_figures(form):
     assert list(map(plain, map(result_sentence, variant.missed_targets))) == [f"Link bandwidth: {gap}."]
     assert gap in plain(recommendation_of((variant,)).paragraph)
     summary = " ".join(map(plain, texts_in((summary_section(evidence),))))
-    assert re.search(r"Bandwidth between the sites (?:Result )?needs \d+ Mbit/s; required: [^;]* 50 Mbit/s", summary)
+    assert re.search(r"Bandwidth between the sites (?:Result )?needs \d+ Mbit/s\. Target: [^;]* 50 Mbit/s", summary)
 
 
 @pytest.mark.parametrize(("rate_mbit", "is_short"), [(104, True), (105, False)])

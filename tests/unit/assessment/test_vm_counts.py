@@ -53,7 +53,7 @@ def test_vms_on_a_node_that_keeps_the_witness_disk_wait_for_no_administrator():
 
     assert str(consequence(design, TierLine((), worst(design, BOTH)))) == (
         "1 VM stays off until the repair. 3 VMs are unreachable. "
-        "The result depends on which side reaches the witness first, and this is the worse of the two outcomes."
+        "Either side may win the witness's vote. We describe the worse of the two cases."
     )
 
 

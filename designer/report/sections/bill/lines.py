@@ -254,7 +254,7 @@ def _named_link_line(
 
     medium = medium_text(circuits[0].rate_mbit, is_fibre_channel=_is_fibre_channel(design, link))
     if is_own_fibre(design) and link in inter_site_links(design):
-        medium = with_commas(medium, msg("own fibre with optics"))
+        medium = with_commas(medium, msg("private fibre with optics"))
     title = msg("Circuit of the link “{name}”: {medium}", name=link.name, medium=medium)
     line = _as_product(part_line, cost, cost.listing.components[0]) if cost.listing.rows else part_line
     return replace(line, title=title, count=len(circuits), price=_share_of(cost.price, len(circuits)))

@@ -112,7 +112,7 @@ def _sizing(design: Design) -> Iterator[Topic]:
         title = msg("Peak writes") if design.replica is None else msg("Writes in the busiest hour")
         yield title, msg("up to {factor} × the average", factor=_short(factor))
     if mib := max((node.pool_reserve_mib for node in design.nodes if node.reserve_mib is None), default=0):
-        yield msg("Host reserve for Storage Spaces Direct"), memory_text(mib)
+        yield msg("Memory reserved for Storage Spaces Direct, per server"), memory_text(mib)
 
 
 def _assumes_change_rate(design: Design) -> bool:

@@ -33,8 +33,8 @@ _OPENING = msg(
     "maintenance window, and its check must pass before the next begins."
 )
 _NO_OUTAGE = msg(
-    "If you follow this order, the cluster keeps its quorum and has room for its VMs in every step before the final "
-    "failover test."
+    "In this order, the changes never leave the cluster without quorum or without room for its VMs. This does not "
+    "apply to the final failover test."
 )
 _OLD_RENT = msg(
     "A circuit that replaces another is counted at its full price; the rent that you save on the old one is not "
@@ -81,7 +81,7 @@ def _steps_table(evidence: Evidence, plan: ChangePlan) -> Table:
     columns = [
         Column(msg("Step"), Align.RIGHT),
         Column(msg("Change"), share=5),
-        Column(msg("Check and way back"), share=4),
+        Column(msg("Check and rollback"), share=4),
     ]
     if stated is not None:
         columns.append(Column(msg_n("Cost, {n} year", "Cost, {n} years", stated.years), Align.RIGHT, least=_COST_WIDTH))
@@ -94,7 +94,7 @@ def _steps_table(evidence: Evidence, plan: ChangePlan) -> Table:
             group = step.group
             rows.append(GroupRow(group.label))
         cost = () if stated is None else (_cost_text(costs, stated.currency),)
-        check = Cell(step.check, note=with_label(msg("Way back"), step.way_back))
+        check = Cell(step.check, note=with_label(msg("Rollback"), step.way_back))
         rows.append((str(number), _change_cell(step), check, *cost))
     return Table(msg("Changes to the cluster"), tuple(columns), tuple(rows), name="changes")
 

@@ -94,7 +94,10 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
 def _case_with_freed_vms(design: Design) -> Iterator[tuple[Message, Pool]]:
     """Yield the worst case once all VMs can fail over, if some cannot. The other cases do not count those VMs."""
     if room := worst_headroom_with_freed_vms(design):
-        yield msg("After losing {site}, if all VMs could fail over", site=design.name_of(room.lost)), room.pool
+        yield (
+            msg("After losing {site}, counting the VMs that cannot fail over yet", site=design.name_of(room.lost)),
+            room.pool,
+        )
 
 
 def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:

@@ -47,8 +47,8 @@ def _note(causes: Sequence[ReviewCause], *, with_costs: bool) -> Message | str:
     if with_costs and any(isinstance(cause.cost, Purchase) for cause in causes):
         notes.append(
             msg(
-                "Each cost is an estimate for that remedy alone, without labour, and is not a quotation. If you "
-                "combine remedies, you may need to buy less."
+                "Each cost is an estimate for that remedy alone, without labour, and is not a quotation. Several "
+                "remedies together may cost less than the sum of their estimates."
             )
         )
     return sentences(*notes) if notes else ""

@@ -172,4 +172,4 @@ def _explained_result(row: RequirementRow) -> Message:
     is_plain = row.id in _SELF_EXPLANATORY or row.kind.startswith(("error", "warning", "OUTAGE", "unworkable"))
     if is_plain or is_assumed_input or row.required == NO_TARGET or row.action == actions.REPLICATE:
         return row.whole_result
-    return msg("{result}; required: {required}", result=row.whole_result, required=row.required)
+    return msg("{result}. Target: {required}", result=row.whole_result, required=row.required)

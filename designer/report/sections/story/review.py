@@ -10,7 +10,7 @@ from designer.assessment.requirement_table.row import RequirementRow, RowId
 from designer.assessment.requirement_table.table import judged_table
 from designer.assessment.review.cause import Purchase, ReviewCause, UnsizedCost
 from designer.assessment.review.causes import review_causes
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences, with_full_stop, with_semicolons
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences, with_full_stop
 from designer.costs.bill import money_text, rough_total_text
 from designer.costs.total import total_of
 from designer.editing.today.record import as_change_of
@@ -102,8 +102,12 @@ def _further_text(causes: Sequence[ReviewCause]) -> Message | None:
             "The chapter Current state has {n} more weak points.",
             len(causes),
         )
-    titles = with_semicolons(*(cause.title for cause in causes))
-    return msg("The chapter Current state also describes these: {titles}.", titles=titles)
+    return msg_n(
+        "The chapter Current state has {n} more weak point: {titles}.",
+        "The chapter Current state has {n} more weak points: {titles}.",
+        len(causes),
+        titles=tuple(msg("“{title}”", title=cause.title) for cause in causes),
+    )
 
 
 def cost_text(cause: ReviewCause, evidence: Evidence) -> Message:

@@ -210,9 +210,9 @@ def tie_break(claim: Claim) -> None:
 
 @checks(
     (*IN_CAPTIONS, *AT_THE_END),
-    "Dynamic quorum does not lower the total below three votes here, so the last voting server has no majority "
-    "without the witness. Microsoft describes this for Windows Server 2012 R2, and we assume that later versions do "
-    "the same.",
+    "Dynamic quorum does not help here, because it keeps at least three votes in the count. The last voting server "
+    "therefore needs the witness for a majority. Microsoft describes this for Windows Server 2012 R2, and we assume "
+    "that later versions do the same.",
 )
 def last_node_needs_witness(claim: Claim) -> None:
     stopped = [quorum for quorum in claim.state.quorums if not quorum.active_members]

@@ -249,6 +249,7 @@ def _has_no_open_owner(claim: Claim, state: ClusterState) -> bool:
 
 _OF_NODES: dict[str, _Holds] = {
     "{node} is paused": lambda claim, state: _node(claim, state).paused,
+    "the destination, {node}, is paused": lambda claim, state: _node(claim, state).paused,
     "{node} is switched off": lambda claim, state: _node(claim, state).is_switched_off,
     "{node} has failed, and needs a repair": lambda claim, state: (
         readings.broken_parts(state).get(f"node:{_node(claim, state).id}") == "failed"

@@ -44,11 +44,11 @@ def test_the_vms_that_stay_have_a_reason_and_a_long_list_is_shortened():
 
     _, second, _, detail = narrated(design, "drain s1", "drain p1")
 
-    assert second.startswith("The migration of VM-01 is refused: S1 is paused.")
+    assert second.startswith("The migration of VM-01 is refused: the destination, S1, is paused.")
     assert "Not moved either: VM-02, VM-03, VM-04, and 4 more." in second
     assert detail == (
-        "No VM was interrupted. The cluster did not complete “Drain P1”. The migration of VM-01 is refused: S1 is "
-        "paused. P1 and S1 stay paused for maintenance until an administrator resumes them."
+        "No VM was interrupted. The cluster did not complete “Drain P1”. The migration of VM-01 is refused: the "
+        "destination, S1, is paused. P1 and S1 stay paused for maintenance until an administrator resumes them."
     )
 
 

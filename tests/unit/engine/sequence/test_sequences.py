@@ -255,7 +255,7 @@ def test_a_node_that_cannot_take_a_vm_says_why():
 
     assert {it.action.to: str(it.refusal) for it in offers if it.action.kind is ActionKind.MIGRATE} == {
         "p1": "it is already running on P1",
-        "p2": "P2 is paused",
+        "p2": "the destination, P2, is paused",
         "s1": "S1 does not have 4\u00a0GiB available for it",
         "s2": "S2 does not have 4\u00a0GiB available for it",
     }

@@ -437,7 +437,7 @@ def test_a_vm_that_was_shut_down_on_its_way_has_left_the_node_that_shuts_down():
 def test_a_failure_that_turns_the_race_for_the_witness_is_the_cause_of_the_outage():
     narrated = ending(design_named("active-active"), "fail link:link-lan", "fail link:path-p@5")
 
-    assert "It began at the step “Failure: witness link “Path P””." in narrated
+    assert "It began at the step “Failure: witness link “Path P” from the primary site”." in narrated
 
 
 def test_a_crash_during_a_shutdown_is_not_blamed_for_the_quorum_that_the_shutdown_loses():

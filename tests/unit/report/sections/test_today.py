@@ -157,7 +157,7 @@ def test_implementation_of_a_change_is_its_list_with_the_cost():
     period, memory, test = rows_of(implementation, "changes")
 
     assert [period[-1], memory[-1], test[-1]] == ["–", "about 13,000\u00a0EUR", "–"]  # 2 × 320 GiB × 20 EUR
-    assert text_of(implementation).count("Way back: ") == 3
+    assert text_of(implementation).count("Rollback: ") == 3
     assert "192\u00a0GiB → 512\u00a0GiB" in text_of(implementation)
     assert "4\u00a0min → 10\u00a0s" in text_of(implementation)
     assert [block.name.rpartition("/")[2] for block in implementation.blocks] == ["conclusion", "changes", "results"]
@@ -392,7 +392,7 @@ def test_the_numa_finding_names_the_small_hosts_and_says_when_it_holds():
 
     (finding,) = found(changed(today, "vms", vm.id, memory=memory), "ME08")  # 256 GiB a socket on P1, 96 on S1
 
-    assert "NUMA node of S1 and S2 (96\u00a0GiB)" in str(finding.message)
+    assert "On S1 and S2, a NUMA node has only 96\u00a0GiB" in str(finding.message)
     assert "only after a migration or a failover" in str(finding.message)
 
 

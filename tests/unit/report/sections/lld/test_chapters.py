@@ -252,7 +252,7 @@ def test_the_runbook_has_the_tests_of_the_document(product):
 def test_a_routed_pool_orders_rdma_and_keeps_the_addresses_of_its_vms():
     design = switched("s2d-stretch")
 
-    assert "NICs with RDMA (RoCEv2) and DCB" in str(parts_of(design)[0].title)
+    assert "the NICs must support RDMA (RoCEv2) and DCB" in str(parts_of(design)[0].title)
     assert "RDMA" not in str(parts_of(switched("activecluster"))[0].title)
     assert "dns-update" not in {caveat.id for caveat in caveats(design)}
 
