@@ -184,7 +184,7 @@ def _time_note(design: Design, worst: WorstCase, *, with_time: bool) -> Message 
     if not with_time or worst.rto_s == inf or not worst.recovery.time_s:
         return None
     time = outage_cell(worst.recovery)
-    return msg("{time} at worst", time=time) if worst.gravest.is_race else time
+    return msg("{time} at worst", time=time) if worst.gravest.is_race else msg("downtime: {time}", time=time)
 
 
 def _loss_note(design: Design, worst: WorstCase) -> Message | None:

@@ -78,7 +78,7 @@ OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
         msg_in("outcome", "Race for the witness"), Judgement.DOUBTFUL, msg("race for the witness: either side may win")
     ),
 }
-_RESTARTS_ON_SITE = SiteText(msg_in("outcome", "Restarts on site"), msg_in("outcome", "Restarts in the rack"))
+_RESTARTS_ON_SITE = SiteText(msg_in("outcome", "VMs restart on site"), msg_in("outcome", "VMs restart in the rack"))
 RESTARTS_ELSEWHERE = SiteText(
     msg_in("outcome", "Restarts at the other site"), msg_in("outcome", "Restarts in the other rack")
 )

@@ -244,7 +244,7 @@ SAMPLES = (*EXAMPLES, *LESSONS)
 
 INVENTORY = Sample(
     "inventory",
-    msg("An inventory to import"),
+    msg("A sample inventory to import"),
     msg("A CSV list of 60 invented VMs in two clusters, for the sizing tutorial."),
     resource="inventories/inventory.csv",
 )

@@ -34,7 +34,9 @@ WITNESS_QUESTION = msg("Add a witness at a third site, or accept manual recovery
 _REQUIRED, _NOT_REQUIRED = msg_in("requirement", "required"), msg_in("requirement", "not required")
 _AUTOMATIC_FAILOVER = SiteText(msg("Automatic failover if a site is lost"), msg("Automatic failover if a rack is lost"))
 _SURVIVAL = SiteText(msg("VMs survive the loss of a site"), msg("VMs survive the loss of a rack"))
-_RESTART_ON_SITE = SiteText(msg("VMs restart at their own site"), msg("VMs restart in their own rack"))
+_RESTART_ON_SITE = SiteText(
+    msg("A failed server's VMs stay at their site"), msg("A failed server's VMs stay in their rack")
+)
 _NO_THIRD_SITE = msg("No, so the loss of a site can need an administrator.")
 _DEMANDS: dict[tuple[str, bool], Message | SiteText] = {
     (facts.COVERS_SITE_LOSS.id, True): SiteText(

@@ -2,7 +2,7 @@
 
 The architect adds the node P3. That also brings its SAN link, moves five VMs to it, and takes the vote from P2. None of
 the commands reports this: the effects are the difference between the variant before and after the edit. If any of them
-was not asked for, the notice lists them all: "Added P3 and 1 SAN link. 5 VMs moved to P3. P2 now has no vote."
+was not asked for, the notice lists them all: "Added P3 and 1 SAN link. 5 VMs moved to P3. P2 now has no quorum vote."
 """
 
 from collections.abc import Callable, Iterator, Sequence, Set
@@ -131,18 +131,18 @@ def _effect_sentences(before: Design, after: Design) -> Iterator[Message]:
         yield msg("{vms} moved to {nodes}.", vms=vms, nodes=hosts)
     if count := len(effects.lost_vote):
         nodes = tuple(map(after.name_of, effects.lost_vote))
-        yield msg_n("{nodes} now has no vote.", "{nodes} now have no vote.", count, nodes=nodes)
+        yield msg_n("{nodes} now has no quorum vote.", "{nodes} now have no quorum vote.", count, nodes=nodes)
     if count := len(effects.gained_vote):
         nodes = tuple(map(after.name_of, effects.gained_vote))
-        yield msg_n("{nodes} now has a vote.", "{nodes} now have a vote.", count, nodes=nodes)
+        yield msg_n("{nodes} now has a quorum vote.", "{nodes} now have a quorum vote.", count, nodes=nodes)
     if effects.pushed:
         yield msg("Moved aside: {elements}.", elements=_names_and_counts(after, effects.pushed))
     if effects.replanned_networks:
-        yield msg("Updated these networks to match: {networks}.", networks=effects.replanned_networks)
+        yield msg("Also updated the network plan for {networks}.", networks=effects.replanned_networks)
     if effects.assumes_distance:
         yield msg("The sites are assumed to be {km} km apart.", km=USUAL_DISTANCE_KM)
     if effects.is_renamed:
-        yield msg("The variant is now called {label}, after its number of servers.", label=after.label)
+        yield msg("Renamed the variant to {label} to match its server count.", label=after.label)
 
 
 def _ids_only_in(design: Design, other: Design) -> tuple[str, ...]:

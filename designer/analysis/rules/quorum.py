@@ -227,8 +227,8 @@ def no_majority_after_site_loss(design: Design) -> Iterator[Observation]:
                 msg("Give each site its own path to the witness.")
                 if is_witness_unreachable(design) and loss.own + votes.witness >= loss.need
                 else msg(
-                    "Give both sites equal votes and a witness at a third site, or plan for forced quorum in the "
-                    "runbook."
+                    "Give both sites the same number of votes and put a witness at a third site. Otherwise, plan for "
+                    "forced quorum in the runbook."
                 ),
             )
 

@@ -70,7 +70,7 @@ class ClusterSetup(Struct, frozen=True):
 class OneSiteOffer:
     title = msg("One site")
     meaning = msg("One cluster, without a copy at another site.")
-    counts_hint = msg("For several variants, type e.g. 3, 4, 3+2 Replica")
+    counts_hint = msg("List variants with commas: 3, 4, 3+2 Replica")
     implied_counts = "+0"
     """What completes a single number."""
     sites: tuple[SiteRole, ...] = (SiteRole.PRIMARY,)
@@ -95,7 +95,7 @@ class OneSiteOffer:
 class TwoClusterOffer(OneSiteOffer):
     title = msg("Two clusters")
     meaning = msg("VMs replicate to a standby. Failover is manual and loses the latest changes.")
-    counts_hint = msg("For several variants, type e.g. 3+2, 3+1, 3+0")
+    counts_hint = msg("List variants with commas: 3+2, 3+1, 3+0")
     implied_counts = ""
     sites = (SiteRole.PRIMARY, SiteRole.SECONDARY)
 
@@ -114,7 +114,7 @@ class StretchedOffer:
 
     title = msg("Stretched")
     meaning = msg("One cluster over two sites, with a copy of the data at each.")
-    counts_hint = msg("For several variants, type e.g. 2+2, 3+2 Replica")
+    counts_hint = msg("List variants with commas: 2+2, 3+2 Replica")
     implied_counts = ""
     sites = (SiteRole.PRIMARY,)
 

@@ -411,7 +411,7 @@ def _by_targets(first: Assessment, rivals: Sequence[Assessment], ruled_out: Sequ
     names: dict[str, Message | str] = {"label": label, "rival": rival, "claim": claim}
     if first.meets_targets:
         return msg(
-            "Of the variants compared, only {label} meets {every_target}, because, unlike {rival}, it {claim}.",
+            "Of the variants compared, only {label} meets {every_target}: unlike {rival}, it {claim}.",
             every_target=every_target(first),
             **names,
         )

@@ -133,7 +133,7 @@ class EnablerDraft:
         if (old.product, old.version) != (new.product, new.version):
             lines.append(msg("Use {product} {version}", product=name_of_choice(new.product), version=new.version))
         if old.policy is not new.policy:
-            lines.append(msg("Default group policy: {policy}", policy=name_of_choice(new.policy)))
+            lines.append(msg("Default failover policy: {policy}", policy=name_of_choice(new.policy)))
         if nodes:
             lines.append(msg_n("Install the service on {n} server", "Install the service on {n} servers", nodes))
         if groups:

@@ -55,7 +55,7 @@ STAGE_LABELS: dict[EnablerStage, Message] = {
     EnablerStage.CHOOSE_CLUSTER: msg("Choose the cluster"),
     EnablerStage.DISCOVER: msg("Discover storage"),
     EnablerStage.INSTALL: msg("Install the service"),
-    EnablerStage.DETECT_SERVICES: msg("Detect services"),
+    EnablerStage.DETECT_SERVICES: msg("Select VMs and roles"),
     EnablerStage.CONFIGURE_GROUPS: msg("Configure groups"),
 }
 

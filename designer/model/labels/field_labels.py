@@ -91,7 +91,7 @@ _LABELS: dict[str, Message] = {
     "data": msg("Image"),
     "date": msg("Date"),
     "deadlock_timeout_ms": msg("Deadlock timeout"),
-    "indicative_budget": msg("Indicative budget"),
+    "indicative_budget": msg("Show an indicative budget"),
     "decision_asked": msg("Decision requested"),
     "delay_failback": msg("Delayed failback"),
     "demand_mib": msg("Memory demand"),

@@ -122,8 +122,8 @@ FORCE_AND_REVERSE = msg_n(
     0,
 )
 FORCE_AND_CHECK = msg_n(
-    "{who} is down until an administrator forces quorum on {where} and decides to use that site's copy of the data.",
-    "{who} are down until an administrator forces quorum on {where} and decides to use that site's copy of the data.",
+    "{who} is down until an administrator forces quorum on {where} and decides to use the copy of the data there.",
+    "{who} are down until an administrator forces quorum on {where} and decides to use the copy of the data there.",
     0,
 )
 OUTAGE = msg_n(

@@ -32,8 +32,8 @@ def quorum_text(design: Design, quorum: Quorum) -> Message | None:
         counted = msg("No partition has quorum: no running server has a vote.")
     elif not quorum.winners:
         counted = msg(
-            "No partition has quorum: it takes {need} of the {total} votes, and the most that any part of the cluster "
-            "has is {most}.",
+            "No partition has quorum: {need} of the {total} votes are needed, but the strongest partition has only "
+            "{most} of them.",
             need=quorum.need,
             total=quorum.total,
             most=quorum.gathered,

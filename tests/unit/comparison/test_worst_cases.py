@@ -70,7 +70,11 @@ def test_the_worst_node_failure_has_the_count_and_the_time_of_one_node():
 
     node = failure_answer(design, FailureKind.NODE, WorstCase((replace(one, rto_s=600, final_rto_s=600), nineteen)))
 
-    assert (str(node.text), str(node.note), node.event) == ("1 VM restarts at its site", "10\u00a0min", "node:p1")
+    assert (str(node.text), str(node.note), node.event) == (
+        "1 VM restarts at its site",
+        "downtime: 10\u00a0min",
+        "node:p1",
+    )
 
 
 def test_the_rto_of_a_site_loss_is_that_of_the_slower_site():

@@ -120,7 +120,7 @@ def test_the_failure_table_shows_the_trap_of_two_plus_one(evidence: Evidence) ->
     assert outcome == "Manual failover (quorum lost; replication stops)"
     assert outage == "62\u00a0min"
     assert lost == "none"
-    assert "No partition has quorum: it takes 2 of the 3 votes" in why
+    assert "No partition has quorum: 2 of the 3 votes are needed" in why
 
 
 @pytest.mark.slow

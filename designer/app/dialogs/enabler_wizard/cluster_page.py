@@ -30,7 +30,7 @@ class ClusterPage(EnablerPage):
         self._set_aside: dict[str, EnablerDraft] = {}
         self.variant, self.product, self.version, self.policy = ChoiceBox(), ChoiceBox(), ChoiceBox(), ChoiceBox()
         boxes = (self.variant, self.product, self.version, self.policy)
-        titles = (msg("Variant"), msg("Product"), msg("Version"), msg("Default group policy"))
+        titles = (msg("Variant"), msg("Product"), msg("Version"), msg("Default failover policy"))
         cells = grid(
             list(map(self._label_for, boxes, titles, strict=True)), boxes, spacing=(PADDING, 4), shares=(4, 3, 2, 4)
         )
@@ -63,7 +63,8 @@ class ClusterPage(EnablerPage):
             self._drawn = design
             self.picture.show_design(design)
         state = msg(
-            "Servers with the service: {installed} of {nodes} · Configured groups: {configured} of {groups}",
+            "Servers with the Cluster Enabler: {installed} of {nodes} · Resource groups configured for it: "
+            "{configured} of {groups}",
             installed=sum(node.cluster_enabler_installed for node in design.nodes),
             nodes=len(design.nodes),
             configured=sum(service.configured for service in detect_services(design)),

@@ -23,7 +23,10 @@ class DiscoveryPage(EnablerPage):
     """A row for each node and array that it reaches, above the LUNs of the selected row."""
 
     def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
-        intro = msg("Each server reports the arrays and LUNs that it sees. It needs a path to the array at its site.")
+        intro = msg(
+            "Every server needs a path to the array at its own site. The tables show which arrays and LUNs each "
+            "server sees."
+        )
         super().__init__(context, draft, intro)
         self._seen: list[tuple[Node, SeenArray | None]] = []
         headings: tuple[Message, ...] = (msg("Server"), msg("Site"), msg("Array"), msg("SAN paths"), msg("LUNs"))
@@ -85,7 +88,9 @@ class InstallPage(EnablerPage):
     """What is installed already, and what finishing installs."""
 
     def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
-        intro = msg("The Cluster Enabler service is installed on every server and then enabled as a cluster resource.")
+        intro = msg(
+            "The wizard installs the Cluster Enabler service on every server and then enables it as a cluster resource."
+        )
         super().__init__(context, draft, intro)
         headings: tuple[Message, ...] = (
             msg("Server"),

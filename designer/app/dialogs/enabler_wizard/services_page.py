@@ -22,8 +22,8 @@ _ID = Qt.ItemDataRole.UserRole
 class ServicesPage(EnablerPage):
     def __init__(self, context: AppContext, draft: EnablerDraft) -> None:
         intro = msg(
-            "Select the VMs and other clustered services that must be able to run at both sites. The wizard changes "
-            "only those."
+            "Select the VMs and other clustered roles that must be able to run at both sites. The wizard changes only "
+            "those."
         )
         super().__init__(context, draft, intro)
         self.services = QTreeWidget()

@@ -107,6 +107,6 @@ class EnablerWizard(Wizard):
         if self._controller.project is not before:
             text = msg("The Cluster Enabler is now configured in variant {variant}.", variant=self.draft.after.label)
             self._controller.notify(
-                Notice(text, NoticeSeverity.DONE, msg("Undo reverts all of these changes at once."))
+                Notice(text, NoticeSeverity.DONE, msg("One Undo reverts all of the wizard's changes."))
             )
         self.accept()

@@ -316,7 +316,7 @@ class ExportDialog(Dialog):
     def _status(self) -> Message | str:
         project = self._controller.project
         if self._is_shown_file:
-            return msg("The export contains what the main window shows now.")
+            return msg("This exports the diagram or simulation that is open in the main window.")
         texts = []
         if self._moves_star:
             texts.append(msg("Exporting makes this variant your recommendation."))

@@ -32,7 +32,7 @@ from designer.model.scenario import Scenario
 _EVENTS_WIDTH = 400
 _WIDTH_FOR_BOTH = 1400
 _TABLE_KEYS = frozenset({Qt.Key.Key_Home, Qt.Key.Key_End})
-_SHOW_STATUS, _HIDE_STATUS = msg("Status and failures"), msg("Hide status")
+_SHOW_STATUS, _HIDE_STATUS = msg("Show cluster status"), msg("Hide status")
 
 
 class RunView(QWidget):

@@ -314,9 +314,7 @@ class InspectorForm(QScrollArea):
                 link.hide()
                 link.deleteLater()
         if isinstance(element, VirtualMachine) and (group := design.group_of(element.id)) is not None:
-            self._add_link(msg("Resource group: owners and failover"), f"way:{group.id}").clicked.connect(
-                self._follow_link
-            )
+            self._add_link(msg("Edit owners and failover policy"), f"way:{group.id}").clicked.connect(self._follow_link)
         elif isinstance(element, Array) and (luns := design.luns_on(element.id)):
             text = msg_n("Select its {n} LUN pair", "Select its {n} LUN pairs", len(luns))
             if not any(lun.r2 for lun in luns):

@@ -170,7 +170,7 @@ def test_a_failure_has_the_colour_that_the_overview_gives_it(page, controller):
 
     cell = page.failures.table.facts.rows[index.row()].cells[index.column()]
 
-    assert (cell.text, cell.role, cell.note) == ("Restarts on site", Role.FAILED, "misses the RTO")
+    assert (cell.text, cell.role, cell.note) == ("VMs restart on site", Role.FAILED, "misses the RTO")
     assert next(row for row in page.overview.table.facts.rows if row.key == "node").cells[2].role is Role.FAILED
 
 

@@ -34,7 +34,7 @@ def answers(sample: str, topic: OverviewTopic) -> list[str]:
     ("nodes", "event", "words"),
     [
         ((2, 1), "node:s1", "No impact"),
-        ((2, 1), "node:p1", "Restarts on site"),
+        ((2, 1), "node:p1", "VMs restart on site"),
         ((2, 1), "array:array-p", "Automatic failover (replication stops)"),
         ((2, 1), "site:site-p", "Manual failover (quorum lost; replication stops)"),
         ((1, 1), "node:s1", "Manual restart (quorum lost)"),

@@ -188,7 +188,7 @@ class FilmScreen(QWidget):
         self.canvas.show_grid(shown=False)
         self.caption = CaptionBar(context)
         self._scale = 0.0
-        self.status_link = link_button(context, msg("Status and failures"))
+        self.status_link = link_button(context, msg("Show cluster status"))
         self.whole_design = link_button(context, _WHOLE_DESIGN, self._switch_picture)
         links = row(STRETCH, self.status_link, self.whole_design, margins=(PADDING, 4, PADDING, 0), spacing=PADDING)
         self._links = container(links, "pictureLinks")
