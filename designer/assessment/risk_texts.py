@@ -67,10 +67,10 @@ def second_failure_explanation(design: Design, failure: FailureClass, effect: Ef
     return sentences(
         None if cause is None else failure_words_of(design).mechanisms[cause],
         _stay_off(design, effect.protected_off_count),
-        msg_n("Another {n} VM has only a backup.", "Another {n} VMs have only a backup.", on_backup)
+        msg_n("{n} more VM must be restored from backup.", "{n} more VMs must be restored from backup.", on_backup)
         if on_backup
         else None,
-        msg("An administrator restarts the others.") if effect.waiting_count else None,
+        msg("An administrator restarts the remaining VMs.") if effect.waiting_count else None,
     )
 
 
@@ -223,4 +223,6 @@ def _also_down(effect: Effect) -> Iterator[Message]:
     if count := effect.unreachable_count:
         yield msg_n("{n} VM is unreachable.", "{n} VMs are unreachable.", count)
     if count := effect.waiting_count:
-        yield msg_n("{n} VM waits for an administrator.", "{n} VMs wait for an administrator.", count)
+        yield msg_n(
+            "An administrator must restart {n} other VM.", "An administrator must restart {n} other VMs.", count
+        )

@@ -66,7 +66,7 @@ class WriteRate(Struct, frozen=True):
             WriteOrigin.ENTERED: msg("entered by the architect"),
             WriteOrigin.CHANGE_RATE: msg("from the entered daily change rate"),
             WriteOrigin.MEASURED: msg("measured"),
-            WriteOrigin.ASSUMED: msg("assumed: {rate}", rate=change_text(USUAL_CHANGE_PERCENT)),
+            WriteOrigin.ASSUMED: msg("from an assumed change rate of {rate}", rate=change_text(USUAL_CHANGE_PERCENT)),
         }
         first, *others = (words[origin] for origin in self.origins or (WriteOrigin.ASSUMED,))
         return msg("partly {first}, otherwise {others}", first=first, others=tuple(others)) if others else first

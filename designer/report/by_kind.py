@@ -160,7 +160,11 @@ class _ActiveActiveTexts(StorageTexts):
         if has_unknown_storage(design):
             return
         pause = io_pause(design, _arbitration(product))
-        yield msg("I/O pause of {product}", product=product.name), exact_duration_text(pause.value), pause.standing
+        yield (
+            msg("I/O pause when the arrays lose contact ({product})", product=product.name),
+            exact_duration_text(pause.value),
+            pause.standing,
+        )
         if (behaviour := _arbitration(product).without_mediator).standing is not Standing.PUBLISHED:
             yield _WITHOUT_MEDIATOR, name_of_choice(behaviour.value), behaviour.standing
 

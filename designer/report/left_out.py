@@ -37,7 +37,7 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     """Say what the client needs besides the cluster's parts."""
     needs = further_needs(design)
     if has_own_items(cost):
-        return msg("These items cost extra unless the bill of materials lists them: {items}.", items=needs)
+        return msg("Unless the bill of materials lists them, you pay extra for {items}.", items=needs)
     return msg("The bill of materials does not include {items}.", items=needs)
 
 

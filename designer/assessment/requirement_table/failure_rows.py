@@ -424,4 +424,4 @@ def _load_condition(design: Design) -> Message | None:
 
 
 def _more_on_backup(count: int) -> Message | None:
-    return msg_n("{n} other VM relies on backup", "{n} other VMs rely on backup", count) if count else None
+    return msg_n("{n} more VM relies on backup", "{n} more VMs rely on backup", count) if count else None

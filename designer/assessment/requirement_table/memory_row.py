@@ -73,7 +73,7 @@ def _with_case(design: Design, room: Headroom, figure: Message) -> Message:
         return figure
     if room.is_on_site and not spans_racks(design):
         return msg("{figure} on site if only a server fails", figure=figure)
-    return msg("{figure} if only a server fails", figure=figure)
+    return msg("{figure} if a server fails instead", figure=figure)
 
 
 def _lacking_with_freed_vms(design: Design) -> Message | None:

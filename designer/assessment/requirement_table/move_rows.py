@@ -41,7 +41,7 @@ def site_switch_row(variant: Assessment) -> RequirementRow | None:
         if switch.move is not None:
             row = replace(row, shown_by=ReplayableResult((switch.move,), vms_of_tiers(design, ()), switch.downtime_s))
         if switch.staying_count:
-            staying = msg_n("{n} other VM cannot move", "{n} other VMs cannot move", switch.staying_count)
+            staying = msg_n("{n} of the VMs cannot move", "{n} of the VMs cannot move", switch.staying_count)
             row = replace(row, detail=with_semicolons(detail, staying))
     if check is None or check.target is None or not design.vms:
         return None if switch is None else row

@@ -129,4 +129,4 @@ def _note(replica: ReplicaState, intervals: Iterable[Interval]) -> Message | Non
         share = next((interval.fraction for interval in intervals if interval.subject == REPLICA), 0.0)
         backlog_mb = first_mb + share * (last_mb - first_mb)
         return msg("{size} behind", size=backlog_text(backlog_mb / 1000)) if backlog_mb else msg("falling behind")
-    return msg_n("{n} unprotected", "{n} unprotected", len(replica.resync_due)) if replica.resync_due else None
+    return msg_n("{n} VM to resync", "{n} VMs to resync", len(replica.resync_due)) if replica.resync_due else None

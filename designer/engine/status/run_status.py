@@ -329,6 +329,6 @@ class _StateFacts:
 def _grammatical_count(parts: list[Loss]) -> int:
     """Return the number that chooses between "is" and "are" for these parts.
 
-    A fabric counts twice, because its name, "all host fabrics of a site", is a plural.
+    A fabric counts twice, because its name, "all server-to-array fabrics of a site", is a plural.
     """
     return len(parts) + sum(part.kind is LossKind.FABRIC for part in parts)

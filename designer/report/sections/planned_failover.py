@@ -77,8 +77,8 @@ def _cautions(design: Design) -> list[Message]:
     if clusters_of(design).settings.changes_addresses:
         cautions.append(
             msg(
-                "We assume that static DNS records and firewall rules get the new IP addresses only after all VMs "
-                "have moved. A VM that depends on them is unreachable until then."
+                "We assume that static DNS records and firewall rules are updated only after the last VM has moved. "
+                "Until then, clients cannot reach a VM that needs such a record or rule."
             )
         )
     if backup_names(design, design.vms):

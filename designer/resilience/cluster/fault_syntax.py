@@ -618,7 +618,7 @@ def _fabric_text(design: Design, loss: Loss) -> Message:
         return msg("host and replication fabric of {site}", site=site)
     if design.uses_iscsi:
         return msg("all iSCSI paths of {site}", site=site)
-    return msg("all host fabrics of {site}", site=site)
+    return msg("all server-to-array fabrics of {site}", site=site)
 
 
 def _link_fault_text(design: Design, loss: Loss) -> Message:

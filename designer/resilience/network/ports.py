@@ -8,7 +8,7 @@ from designer.model.reference.limits import PORTS
 from designer.model.replica import ReplicaAuthentication, ReplicaProduct
 
 MANAGEMENT_PORTS = msg(
-    "Build and failover also need WinRM and RPC between the sites: {ports}.",
+    "For installation and failover, also open WinRM and RPC between the sites: {ports}.",
     ports=tuple(PORTS[use][1].value for use in (PortUse.WINRM, PortUse.RPC, PortUse.DYNAMIC)),
 )
 """The procedures of Hyper-V Replica manage both clusters from one node."""

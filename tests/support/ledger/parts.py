@@ -12,7 +12,7 @@ _PART_NAMES = {
     "all servers of {site}": ("nodes", "sites"),
     "the network of {site}": ("network", "sites"),
     "one host path of {site}": ("path", "sites"),
-    "all host fabrics of {site}": ("fabric", "sites"),
+    "all server-to-array fabrics of {site}": ("fabric", "sites"),
     "all iSCSI paths of {site}": ("fabric", "sites"),
     "one drive of {name}": ("drive", "nodes"),
     "Cluster Enabler service on {name}": ("enabler", "nodes"),

@@ -90,8 +90,8 @@ def test_the_planned_switch_counts_the_vms_that_it_leaves_behind():
 
     live, planned = cells(compare(Project(designs=(confined, partly_replicated))), OverviewTopic.SITE_SWITCH)
 
-    assert str(live.note).endswith("; 3 other VMs cannot move")
-    assert str(planned.note).endswith("; 2 other VMs cannot move")
+    assert str(live.note).endswith("; 3 of the VMs cannot move")
+    assert str(planned.note).endswith("; 2 of the VMs cannot move")
 
 
 def test_one_site_is_not_said_to_have_memory_after_a_lost_site():

@@ -40,8 +40,8 @@ def cluster_scope(design: Design) -> Message:
 
 def servers_scope(design: Design) -> Message:
     return msg(
-        "This document describes {systems} for {vms}. It covers the servers, their storage and networks, "
-        "and how they recover from failures.",
+        "This document describes a design for {vms}, which consists of {systems}. It covers the servers, their "
+        "storage and networks, and how they recover from failures.",
         systems=tuple(cluster_at_site(cluster) for cluster in each_cluster(design) if cluster.nodes),
         vms=role_counts(design.vms, spelled_out=True),
     )
@@ -96,8 +96,11 @@ def controllers_of(design: Design) -> list[str]:
 
 def controller_sentences(design: Design) -> Iterator[Message]:
     if controllers := controllers_of(design):
-        yield msg(
-            "These domain controllers run as VMs on the servers of this design: {vms}.", vms=named(design, controllers)
+        yield msg_n(
+            "The domain controller {vms} runs as a VM on the servers of this design.",
+            "The domain controllers {vms} run as VMs on the servers of this design.",
+            len(controllers),
+            vms=named(design, controllers),
         )
 
 

@@ -73,7 +73,9 @@ class HyperVReplicaWriter(TwoClustersWriter):
 
     def wan(self, design: Design) -> Message:
         port = clusters_of(design).settings.authentication.tcp_port
-        return sentences(msg("Replication needs TCP {port} open between the hosts.", port=str(port)), MANAGEMENT_PORTS)
+        return sentences(
+            msg("Replication needs TCP {port} open between the servers.", port=str(port)), MANAGEMENT_PORTS
+        )
 
     def services(self, design: Design) -> Iterator[tuple[Text, Message]]:
         yield from super().services(design)

@@ -213,7 +213,7 @@ def _records(design: Design) -> Message | None:
     if not clients:
         return None
     if all(network.stretched for network in clients):
-        return msg("No address changes in a failover, so DNS does not delay clients.")
+        return msg("IP addresses stay the same in a failover, so clients do not wait for DNS updates.")
     has_only_vms = all(vm.is_vm for vm in design.vms)
     scope = msg("This affects only the cluster's management name, not the names of the VMs.") if has_only_vms else None
     return sentences(_registration(design), scope)

@@ -162,7 +162,9 @@ def _restore_topic(design: Design, plan: BackupPlan, table: RequirementTable) ->
         parts.append(msg("The mirror's links limit a restore to mirrored volumes to {rate}.", rate=rate))
     if policy.replacement_wait_s:
         wait = exact_duration_text(policy.replacement_wait_s * US_PER_S)
-        parts.append(msg("Where hardware must be replaced first, the times include {time} for that.", time=wait))
+        parts.append(
+            msg("If a restore needs new hardware, its outage includes {time} to replace the hardware.", time=wait)
+        )
     if table.of(RowId.RANSOMWARE) and policy.survives_ransomware:
         parts.append(_after_attack(policy))
     if parts:

@@ -28,7 +28,7 @@ from designer.report.sections.by_architecture.lookup import writer_of
 
 _FIBRE_CHANNEL = msg_in("circuit", "Fibre Channel")
 _LAYER_2 = msg_in("circuit", "Ethernet layer 2")
-_ROUTED = msg_in("circuit", "routed IP")
+_ROUTED = msg_in("circuit", "routed IP circuit")
 _ANY_ETHERNET = msg_in("circuit", "Ethernet (layer 2 or routed)")
 _FCIP = msg("Fibre Channel crosses between the sites over IP, through the FCIP gateways in the bill of materials.")
 

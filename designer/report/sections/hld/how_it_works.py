@@ -100,7 +100,10 @@ def _site_is_lost(variant: AnalysedDesign, loss: PlayedFailure) -> Section:
     site = lost_site_name(variant.design, loss.effect)
     caption = msg("After the loss of {site}", site=site)
     if site_quorum(assessment, loss.effect) is SiteQuorum.WITH_WITNESS and not run.end.quorum.witness_votes:
-        caption = msg("After the loss of {site}, when the cluster has recounted its votes", site=site)
+        caption = msg(
+            "After the loss of {site}. The witness kept the cluster running, and dynamic quorum then removed its vote",
+            site=site,
+        )
     picture = _picture(variant, run.end, caption, run.planned_off)
     result = sentences(
         _result(assessment, loss.effect, RowId.SITE),

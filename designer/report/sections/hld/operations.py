@@ -133,7 +133,7 @@ def _backup_in_bill(design: Design, prices: PriceList) -> Message:
 def _migration_exposure(design: Design) -> Message:
     if not all(facts(era).encrypts_migration for era in design.eras):
         return msg(
-            "This Windows version cannot encrypt a live migration, so it needs an isolated or encrypted network."
+            "Live migration needs an isolated or encrypted network, because this Windows version sends it unencrypted."
         )
     generations = {vm_generation(vm) for vm in design.vms}
     if 2 not in generations or not any(map(encrypts_migrations, each_cluster(design))):

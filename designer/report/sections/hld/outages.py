@@ -245,7 +245,7 @@ def _spared_tiers(effect: Effect) -> Message | None:
     spared = tuple(tier_text(name) for name, own in effect.by_tier if not (own.left_off or own.left_out))
     if not spared or not effect.protected_off_count:
         return None
-    return msg("All VMs of {tiers} run again.", tiers=spared)
+    return msg("All the {tiers} VMs run again.", tiers=spared)
 
 
 def _keeps_protected_down(design: Design, line: TierLine) -> bool:

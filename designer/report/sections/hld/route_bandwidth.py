@@ -51,4 +51,4 @@ def _least_rate_basis(need: RouteNeed) -> Message:
         return msg("the link speed at which the VM {vm} migrates smoothly, minus the traffic above", vm=need.busy_vm)
     if need.slow_node is not None:
         return msg("draining {node} in time for maintenance", node=need.slow_node)
-    return msg("the minimum link speed for live migration, minus the traffic above")
+    return msg("added to reach the minimum link speed for live migration")

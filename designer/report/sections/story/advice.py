@@ -37,7 +37,8 @@ def _todays_site_loss(today: Assessment) -> Message | None:
     row = judged_table(today).overall(RowId.SITE)
     if row is None or row.status is not Status.MISSED:
         return None
-    return msg("If a site is lost today, {result}.", result=row.whole_result)
+    result = row.result if row.detail is None else with_label(row.result, row.detail)
+    return msg("If a site is lost today, {result}.", result=result)
 
 
 def _gains(today: Assessment, planned: RequirementTable) -> Message | None:
@@ -110,7 +111,7 @@ class ClientAdvice:
         if design.is_today:
             return site_losses_text(self.chosen)
         if today is not None and design.changes_today and (subjects := work_subjects(today.design, design)):
-            work = msg("The work comprises {changes}.", changes=subjects)
+            work = msg("This design calls for {changes}.", changes=subjects)
             return sentences(_todays_site_loss(today.assessment), work, _gains(today.assessment, self.requirements))
         missed = self._missed_titles
         if not missed:

@@ -112,8 +112,8 @@ _ADDRESSES = {
         "the standby site."
     ),
     Addresses.CHANGED: msg(
-        "The VMs need different IP addresses there, so users can reconnect only after DNS and the firewall rules have "
-        "been updated."
+        "The VMs get different IP addresses after the failover, so users can reconnect only once DNS and the firewall "
+        "rules have been updated."
     ),
 }
 

@@ -86,7 +86,7 @@ def _build(design: Design) -> ImplementationPhase:
     if replicates and has_backup:
         configuring = msg("The supplier then sets up replication and the backup.")
     elif replicates:
-        configuring = msg("Replication is set up next.")
+        configuring = msg("The supplier then sets up replication.")
     elif has_backup:
         configuring = msg("The supplier then sets up the backup.")
 

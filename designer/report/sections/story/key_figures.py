@@ -125,7 +125,9 @@ def scope_text(chosen: Assessment, *, with_means: bool = True) -> Message | None
     texts: list[Message | None] = []
     if figures.recovery is not None:
         if figures.tiers:
-            texts.append(msg("These figures apply to the {tiers} VMs.", tiers=tuple(map(tier_text, figures.tiers))))
+            texts.append(
+                msg("The recovery figures are for the {tiers} VMs.", tiers=tuple(map(tier_text, figures.tiers)))
+            )
         # A card that gives a time names the storage itself.
         is_untimed_storage_loss = figures.is_of_storage and figures.recovery.time_s == inf
         texts += [

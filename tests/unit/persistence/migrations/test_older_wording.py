@@ -77,8 +77,8 @@ def test_a_hidden_passage_does_not_come_back_as_a_table():
     shown, hidden = printed(with_only()), printed(project)
     description = project.designs[0].description
 
-    assert ("These figures apply to" in shown, description in shown) == (True, True)
-    assert ("These figures apply to" in hidden, description in hidden) == (False, False)
+    assert ("The recovery figures are for" in shown, description in shown) == (True, True)
+    assert ("The recovery figures are for" in hidden, description in hidden) == (False, False)
     assert to_check(project) == set()
 
 

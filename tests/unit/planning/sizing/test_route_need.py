@@ -57,7 +57,7 @@ def test_a_few_vms_get_the_least_rate_of_live_migration():
     design = estate()
 
     assert rates(design) == {1000}
-    assert "minus the traffic above | 960 Mbit/s | Needed | rounded up | 1 Gbit/s" in explanation(design)
+    assert "minimum link speed for live migration | 960 Mbit/s | Needed | rounded up | 1 Gbit/s" in explanation(design)
 
 
 @pytest.mark.parametrize(("each_mbit", "rate_mbit"), [(0, 1000), (10, 1000), (30, 2000), (31, 5000)])

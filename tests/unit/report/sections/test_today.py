@@ -432,5 +432,5 @@ def test_the_summary_of_a_change_says_what_the_work_is_and_what_it_is_for():
 
     without_gain = reason(project().evolve(recommended=COPY_ID))  # its witness still goes with the primary site
 
-    assert without_gain.endswith("The work comprises more memory and changes to the configuration.")
+    assert without_gain.endswith("This design calls for more memory and changes to the configuration.")
     assert "passes the checks “A server fails”, “A site is lost”" in reason(sample_project("existing-cluster"))

@@ -87,7 +87,7 @@ def test_a_node_without_any_adapter_left_is_out_of_the_cluster():
         ("nodes:site-p", "all servers of the primary site"),
         ("array:array-p", "Array P"),
         ("path:site-p", "one host path of the primary site"),
-        ("fabric:site-p", "all host fabrics of the primary site"),
+        ("fabric:site-p", "all server-to-array fabrics of the primary site"),
         ("fabric-shared:site-p", "host and replication fabric of the primary site"),
         ("site:site-s", "Secondary site"),
         ("witness", "witness"),

@@ -118,7 +118,7 @@ def test_the_link_follows_from_the_disks_and_the_change_rate():
     text = chapter("3+2", Profile.HLD, Chapter.STORAGE)
 
     assert "4 of 4, with 320 GiB of disks." in text
-    assert "0.19 MiB/s (assumed: 5 % of the disks a day)" in text
+    assert "0.19 MiB/s (from an assumed change rate of 5 % of the disks a day)" in text
     assert "rounded up\n6 Mbit/s" in chapter("3+2", Profile.HLD, Chapter.NETWORKS)
     assert "Link needed\n6 Mbit/s" in chapter("3+2", Profile.LLD, Chapter.STORAGE)
     assert "(from the entered daily change rate), 2 % of the disks a day" in chapter(

@@ -92,7 +92,7 @@ def test_security_follows_the_windows_version_and_the_witness():
     old = text_of(security_section(SMALL))
 
     assert all(word in current and word not in old for word in ("is set to encrypt its live migration", "access key"))
-    assert "cannot encrypt" in old
+    assert "sends it unencrypted" in old
 
 
 def test_dns_delays_clients_only_where_subnets_differ():
@@ -101,7 +101,7 @@ def test_dns_delays_clients_only_where_subnets_differ():
 
     assert "for up to 5 min" in text_of(directory_section(routed))
     assert "needs a new IP address" in text_of(short_networks_section(Assessment(routed)))
-    assert "DNS does not delay clients" in text_of(directory_section(SMALL))
+    assert "clients do not wait for DNS updates" in text_of(directory_section(SMALL))
 
 
 def test_an_empty_design_has_no_prose_chapters():

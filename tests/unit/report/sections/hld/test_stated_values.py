@@ -100,7 +100,7 @@ def test_a_bill_with_own_items_says_what_is_needed_and_not_that_it_is_left_out(n
     chapters = (purchase_section(Assessment(SMALL, prices=prices)), backup_section(SMALL, prices))
     text = " | ".join(map(plain, texts_in(chapters)))
 
-    assert "unless the bill of materials lists them: backup, the migration of the VMs" in text
+    assert "Unless the bill of materials lists them, you pay extra for backup, the migration of the VMs" in text
     assert not re.search(r"leaves out|[Nn]ot included, |not in the bill|are extra|You provide \|", text)
 
 

@@ -153,7 +153,7 @@ def test_a_failure_names_the_procedure_that_is_written_for_it_and_redirected_io(
 
     assert str(rows["Primary site"][6]) == "The primary site fails"
     assert str(rows["witness, then Primary site"][6]) == "Force quorum"
-    assert "redirected I/O" in str(rows["all host fabrics of the primary site"][1].text)
+    assert "redirected I/O" in str(rows["all server-to-array fabrics of the primary site"][1].text)
 
 
 def test_the_bill_says_what_the_link_to_the_witness_is():
