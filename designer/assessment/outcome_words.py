@@ -189,7 +189,7 @@ def is_path_pause(verdict: Verdict) -> bool:
 
 
 def pause_length(time_us: int, *, is_assumed: bool) -> Message:
-    return msg("an assumed {time}", time=duration_text(time_us)) if is_assumed else duration_text(time_us)
+    return msg("{time} (assumed)", time=duration_text(time_us)) if is_assumed else duration_text(time_us)
 
 
 def _io_pause_note(verdict: Verdict) -> Message | None:

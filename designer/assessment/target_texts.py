@@ -106,7 +106,7 @@ def target_name(check: TargetCheck) -> Message:
 
 
 def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
-    """Name targets as the object of "misses": ``the target for data loss after a lost site (Gold)``."""
+    """Name targets as the object of "misses": ``the target for data loss after a lost site (for Gold)``."""
     phrases = []
     for case, of_case in multimap((_case_to_name(check), check) for check in checks).items():
         phrase = as_message(target_names(design, of_case))
@@ -114,7 +114,7 @@ def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
             phrase = msg("{targets} {after}", targets=phrase, after=worded_for(_AFTER[case], design))
         tier_names = dict.fromkeys(check.tier for check in of_case if check.tier is not None)
         if tiers := tuple(map(tier_text, tier_names)):
-            phrase = with_aside(phrase, tiers)
+            phrase = with_aside(phrase, msg("for {tiers}", tiers=tiers))
         phrases.append(phrase)
     return msg_n("the target for {targets}", "the targets for {targets}", len(checks), targets=tuple(phrases))
 

@@ -128,9 +128,9 @@ class CostFigure(Struct, frozen=True):
 
 
 def quoted_text(quoted: float, estimated_rest: float, currency: str) -> Message:
-    """Word the cost of a nearly complete bill: ``about 412,000 EUR, of which quotations cover 398,964 EUR``."""
+    """Word the cost of a nearly complete bill: ``about 412,000 EUR, of which 398,964 EUR is from quotations``."""
     total = rough_total_text(quoted, estimated_rest, currency)
-    return msg("{total}, of which quotations cover {quoted}", total=total, quoted=money_text(quoted, currency))
+    return msg("{total}, of which {quoted} is from quotations", total=total, quoted=money_text(quoted, currency))
 
 
 def rough_total_text(quoted: float, estimated_rest: float, currency: str) -> Message:

@@ -128,7 +128,7 @@ def _effect_sentences(before: Design, after: Design) -> Iterator[Message]:
         vms = _names_and_counts(after, effects.moved_vms)
         host_ids = {after.vm(vm_id).node for vm_id in effects.moved_vms}
         hosts = _names_and_counts(after, [node.id for node in after.nodes if node.id in host_ids])
-        yield msg("{vms} moved to {nodes}.", vms=vms, nodes=hosts)
+        yield msg("Reassigned {vms} to {nodes}.", vms=vms, nodes=hosts)
     if count := len(effects.lost_vote):
         nodes = tuple(map(after.name_of, effects.lost_vote))
         yield msg_n("{nodes} now has no quorum vote.", "{nodes} now have no quorum vote.", count, nodes=nodes)

@@ -59,4 +59,6 @@ def used_space_text(design: Design) -> Message | None:
 
 
 def measured_use_text(design: Design) -> Message:
-    return sentences(cpu_use_text(design.vms) or msg("There are no measurements of CPU use."), used_space_text(design))
+    return sentences(
+        cpu_use_text(design.vms) or msg("CPU use was not measured, so only vCPUs are counted."), used_space_text(design)
+    )

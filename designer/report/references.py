@@ -1,6 +1,6 @@
 """Let the text refer to each figure, and number only what is referred to.
 
-The paragraph that leads up to a figure gets the figure's number at its end: "One cluster has 2 servers at each site
+The paragraph that leads up to a figure gets the figure's number at its end: "The cluster has 2 servers at each site
 (Figure 3)." If a table stands between them, that paragraph is about something else, so the section's first paragraph
 gets the number. A figure in a section without text, the summary's picture and the tables keep their captions and have
 no numbers.

@@ -72,7 +72,7 @@ def tiers(user: User) -> None:
     user.click("+ Add a recovery tier")
     user.type("Name", "Can wait")
     user.type("Add VMs", "wiki, logs, print")
-    user.click("Restored from backup")
+    user.click("A restore from backup is enough")
     user.click("OK")
     user.dismiss()
     user.click("Edit VMs")

@@ -86,7 +86,7 @@ def inventory(user: User) -> None:
     user.click("OK")
     user.click("+ Add a recovery tier")
     user.type("Name", "Build")
-    user.click("Restored from backup")
+    user.click("A restore from backup is enough")
     user.click("OK")
     user.shoot("inventory-tiers")
     user.click("Propose variants…")

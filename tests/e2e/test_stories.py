@@ -197,7 +197,7 @@ def test_12_after_a_failback_the_other_site_can_be_lost(play):
     assert of_actions(run, "outage_s") == [site_loss_s, 0, 0, ACROSS_S, 0]
     assert of_actions(run, "lost_s") == [0] * 5
     assert (run["outcome"], nodes(run)) == ("completed", HOME)
-    assert run["headline"].endswith("The secondary site is down. 6 volumes are unprotected.")
+    assert run["headline"].endswith("The secondary site is down. 6 volumes have no up-to-date copy.")
 
 
 def test_12_with_replicas_the_loss_of_the_standby_only_ends_the_protection(play):

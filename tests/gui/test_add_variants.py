@@ -81,7 +81,7 @@ def test_the_focus_does_not_make_a_tab_the_main_button(window):
 def test_the_dialog_says_that_a_proposal_would_take_the_documents_and_offers_the_star(window, workspace):
     dialog = proposals(window)
     page, best = dialog.proposals, dialog.proposals.list.cards[0]
-    assert page.first_place.text().startswith(f"Once added, {best.design.label} would be the best variant.")
+    assert page.first_place.text().startswith(f"If you add {best.design.label}, it will be the best variant.")
     best.tick.click()
     assert not page.first_place.text()
     assert page.star.isHidden()

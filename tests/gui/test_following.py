@@ -166,7 +166,7 @@ def test_the_menu_sets_and_releases_the_values_of_one_variant(open_window, works
 
     window.actions_set.trigger("variant.release_values")
     assert memory(controller) == [1024, 512]
-    assert str(window.strip.notice.message).startswith("N2: Memory per server 512\u00a0GiB → 1,024")
+    assert str(window.strip.notice.message).startswith("New sizes in N2: Memory per server 512\u00a0GiB → 1,024")
 
 
 def test_the_stored_shortcut_of_a_removed_action_is_free_again():

@@ -7,7 +7,7 @@ are not mentioned.
 from collections.abc import Iterator, Mapping, Sequence, Set
 
 from designer.analysis.lookups import sized_gib
-from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_full_stop, with_label, with_semicolons
+from designer.base.texts import Message, msg, msg_n, sentences, with_aside, with_semicolons
 from designer.base.units import capacity_text
 from designer.costs.bill import part_name
 from designer.costs.lost_prices import LostPrice, lost_prices
@@ -43,7 +43,7 @@ def sizes_text(before: Project, after: Project, changes: SizeChanges, shown: str
     """Give the figures of one variant, if possible the ``shown`` one, and only name the others."""
     first_id = shown if shown in changes else next(iter(changes))
     phrases = with_semicolons(*changes[first_id])
-    figures = with_full_stop(with_label(after.design(first_id).label, phrases))
+    figures = msg("New sizes in {label}: {sizes}.", label=after.design(first_id).label, sizes=phrases)
     labels = tuple(after.design(design_id).label for design_id in changes if design_id != first_id)
     others = msg("Hardware was also resized in {labels}.", labels=labels) if labels else None
     lost = [price for design_id in changes for price in lost_prices(before, after, design_id)]

@@ -132,7 +132,7 @@ WORKLOAD: Section = (
         _writes(PEAK_WRITES, msg("Peak writes"), "peak_mib_s"),
     ),
 )
-TARGET_HEADS = msg("A component fails"), msg("A site or its storage is lost"), msg("After the worst failure")
+TARGET_HEADS = msg("A component fails"), msg("A site or its storage is lost"), msg("Limits after the worst failure")
 TARGETS: Section = (
     (
         _amount(table.RTO, Targets, "recovery_s", msg("RTO")),

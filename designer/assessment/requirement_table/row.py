@@ -181,7 +181,9 @@ class RequirementRow(Struct, frozen=True):
             return msg("The design has an error: {title}.", title=title)
         if self.status is not None:
             title = with_aside(title, self.status_text)
-        required = None if self.required == NO_TARGET else msg("Required: {required}.", required=self.required)
+        required = (
+            None if self.required == NO_TARGET else msg("The requirement is “{required}”.", required=self.required)
+        )
         return sentences(with_full_stop(with_label(title, self.whole_result)), self._worst_event, required)
 
     @property

@@ -157,7 +157,10 @@ def _results_text(rows: Sequence[RequirementRow]) -> Message:
     texts = []
     for row in rows:
         result = row.whole_result if len(rows) == 1 else with_label(row.title, row.whole_result)
-        texts += [sentence_of(result), msg("Required: {required}.", required=row.required) if row.is_target else None]
+        texts += [
+            sentence_of(result),
+            msg("The requirement is “{required}”.", required=row.required) if row.is_target else None,
+        ]
     return sentences(*texts)
 
 

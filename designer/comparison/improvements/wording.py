@@ -61,9 +61,12 @@ def _gain_text(label: str, changed: Assessment, gain: Gain, reference: Assessmen
             )
             return worded_for(texts, changed.design)
         case Gain.LOWER_COST:
-            difference = difference_of(changed, reference).text
-            saving = msg("{difference}, compared with {label}", difference=difference, label=reference.design.label)
-            return msg("{label} would cost {difference}.", label=label, difference=saving)
+            return msg(
+                "Compared with {other}, variant {label} would cost {difference}.",
+                other=reference.design.label,
+                label=label,
+                difference=difference_of(changed, reference).text,
+            )
         case Gain.BETTER_OUTCOME:
             advantage = next(better_outcomes(changed, reference)).advantage(changed, reference)
             return msg("{label} {advantage}.", label=label, advantage=advantage)

@@ -16,7 +16,9 @@ def support_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         return None
     difference = difference_of(winner, order[0])
     text = msg(
-        "With written confirmation from the vendor, {label} would rank first. That variant costs {difference}.",
+        "With written confirmation from the vendor, {label} would rank first. "
+        "Compared with {first}, it costs {difference}.",
+        first=order[0].design.label,
         label=winner.design.label,
         difference=difference.text,
     )

@@ -19,7 +19,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
 from designer.assessment.worst_case import WorstCase
-from designer.base.texts import Decimal, Message, as_message, msg, with_commas
+from designer.base.texts import Decimal, Message, as_message, msg, msg_n, with_commas
 from designer.base.units import duration_text, microseconds, rounded_s
 from designer.infrastructure.storage.racks import SiteText, worded_for
 from designer.model.site import SiteRole
@@ -136,6 +136,10 @@ def has_third_site(variant: Assessment) -> bool:
     return variant.design.site_with_role(SiteRole.THIRD) is not None
 
 
+def _vm_count(value: float) -> Message:
+    return msg_n("{n} VM", "{n} VMs", round(value))
+
+
 def _number(value: float) -> Message:
     return as_message(Decimal(value, 0))
 
@@ -184,7 +188,7 @@ class _FailureRow(Struct, frozen=True):
         )
 
     def _fewer_off(self, count: Callable[[WorstCase], float]) -> Measure:
-        measure = self._measure(count, lambda when, _: msg("leaves fewer VMs off {when}", when=when), _number)
+        measure = self._measure(count, lambda when, _: msg("leaves fewer VMs down {when}", when=when), _vm_count)
         return replace(measure, counts_vms=True)
 
     def _measure(
@@ -243,7 +247,7 @@ _LINK = _FailureRow(
 _SITE_THEN_NODE = _FailureRow(
     OverviewTopic.SITE_THEN_NODE,
     _site_then_node,
-    SiteText(msg("when a site and then a server fail"), msg("when a rack and then a server fail")),
+    SiteText(msg("if a server fails after a site is lost"), msg("if a server fails after a rack is lost")),
 )
 
 SERVERS = Measure(

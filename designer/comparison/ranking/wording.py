@@ -232,8 +232,8 @@ def _with_basis(claim: Message, first: Assessment, equals: Sequence[Assessment])
     if not any(difference_of(variant, first).estimated_kinds for variant in equals):
         return with_full_stop(claim)
     if any(variant.total.typed_amount for variant in (first, *equals)):
-        return msg("{claim}, by the quotations and our estimates.", claim=claim)
-    return msg("{claim}, by our estimates.", claim=claim)
+        return msg("{claim} (costs are partly estimated).", claim=claim)
+    return msg("{claim} (costs are estimated).", claim=claim)
 
 
 def _equal_text(first: Assessment, others: Sequence[Assessment]) -> Message:

@@ -283,7 +283,7 @@ class _StateFacts:
         elif self.of(FactKind.POOL_BEHIND):
             yield msg("A storage pool is degraded.")
         if count := len(self.of(FactKind.UNPROTECTED)):
-            yield msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count)
+            yield msg_n("{n} volume has no up-to-date copy.", "{n} volumes have no up-to-date copy.", count)
         if carriers := {str(fact.detail) for fact in self.of(FactKind.REDIRECTED)}:
             yield msg("Disk I/O is redirected through {nodes}.", nodes=nodes_text(design, carriers))
 

@@ -8,7 +8,7 @@ from designer.model.switch import NetworkLayout
 
 LAYOUT_MEANINGS: dict[NetworkLayout | None, Message] = {
     None: msg("Switches, ports and cables are not part of the design."),
-    NetworkLayout.CONVERGED: msg("One team of two ports carries all traffic."),
+    NetworkLayout.CONVERGED: msg("Two teamed ports carry all LAN traffic."),
     NetworkLayout.SEPARATE_STORAGE: msg("Two more ports carry storage, replication or cluster traffic."),
     NetworkLayout.SEPARATE_ALL: msg("Only management and VMs share the team."),
 }

@@ -155,7 +155,9 @@ def _price_items(subject: DocumentSubject) -> Iterator[ChecklistItem]:
     if has_prices and not project.document.indicative_budget and stated_budget(subject.assessment, with_budget=True):
         text = msg("Some prices are missing, so the documents give no amount for the whole design.")
         if quoted := stated_cost(subject.assessment, with_budget=False):
-            text = msg("Some prices are missing, so the documents give the cost as “{amount}”.", amount=quoted.text)
+            text = msg(
+                "Some parts have no price yet, so the documents give the cost as “{amount}”.", amount=quoted.text
+            )
         yield ChecklistItem(text, CheckPlace.PRICES, offers_budget=True)
     if warning := exchange_rate_warning(project):
         yield ChecklistItem(warning, CheckPlace.PRICES)
@@ -166,7 +168,8 @@ def _price_items(subject: DocumentSubject) -> Iterator[ChecklistItem]:
         yield ChecklistItem(excluded, CheckPlace.PRICES)
     for part in quoted_in_other_size(project, subject.design):
         text = msg(
-            "This item has no price in the bill of materials, because you entered its price for a different "
-            "specification."
+            "The bill of materials has no price for the following item, because your price was for a different "
+            "specification: {title}.",
+            title=part.title,
         )
-        yield ChecklistItem(msg("{title}. {text}", title=part.title, text=text), CheckPlace.PRICES, part.kind)
+        yield ChecklistItem(text, CheckPlace.PRICES, part.kind)

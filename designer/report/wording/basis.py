@@ -51,7 +51,7 @@ def design_facts(project: Project, assessment: Assessment, translator: Translato
     # The architect may copy the amount into a text, so an estimate must not pass for the bill's total.
     if total.is_estimated:
         priced = money_text(round(total.typed_amount), total.currency)
-        cost = msg("estimated total {total}, of which entered prices cover {priced}", priced=priced, total=amount)
+        cost = msg("estimated total {total}, of which {priced} is from your prices", priced=priced, total=amount)
     vms = msg_n("{n} VM", "{n} VMs", len(assessment.design.vms))
     text = translator.render(with_semicolons(vms, assessment.hardware.size_text, cost))
     return DesignFacts(basis_of(project, assessment.design.id), text)

@@ -174,7 +174,7 @@ def test_a_passage_to_check_prevents_issuing_and_is_shown_in_its_document(ask, w
 
     dialog = ask()
     assert (dialog.issue.isEnabled(), dialog.buttons.main.isEnabled()) == (False, True)
-    assert dialog.issue_refusal.text() == "Until you check 1 text, you can export only a draft."
+    assert dialog.issue_refusal.text() == "Check 1 of your texts to issue a final version."
     check = dialog.review_list.items.findChildren(QPushButton)[0]
     assert "of the low-level design (“Hosts”)" in check.accessibleDescription()
     check.click()
@@ -193,7 +193,7 @@ def test_outdated_texts_are_corrected_and_confirmed_together_before_an_issue(ask
     outdated = controller.project
 
     dialog = ask()
-    assert dialog.issue_refusal.text() == "Until you check 2 texts, you can export only a draft."
+    assert dialog.issue_refusal.text() == "Check 2 of your texts to issue a final version."
     assert not dialog.issue.isEnabled()
     dialog.review_list.items.findChildren(QPushButton)[0].click()
     texts = dialog.findChild(OutdatedTextsDialog)

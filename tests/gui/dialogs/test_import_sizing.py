@@ -119,7 +119,7 @@ def test_only_the_ticked_clusters_and_vms_are_taken(open_wizard, tmp_path):
     tick(page.vms, labels(page.vms).index("app-001"))
     QTest.keyClicks(page.filter, "dc")
     click(page.leave_listed)
-    assert page.totals.text() == "3 of 10 VMs: 14 vCPUs, 52\u00a0GiB of memory, 860\u00a0GiB of disks"
+    assert page.totals.text() == "3 of 10 VMs selected: 14 vCPUs, 52\u00a0GiB of memory, 860\u00a0GiB of disks"
     click(wizard.next)
 
     assert sorted(vm.name for vm in wizard.command().design.vms) == ["file-008", "sql-004", "web-005"]
@@ -136,7 +136,7 @@ def test_ticked_values_set_the_scope_and_a_chosen_column_the_tiers(open_list):
     kind.child(1).setCheckState(0, Qt.CheckState.Checked)
     choose_data(page.tiers, "Plan")
 
-    assert page.totals.text() == "2 of 3 VMs: 24\u00a0GiB of memory"
+    assert page.totals.text() == "2 of 3 VMs selected: 24\u00a0GiB of memory"
     assert [(vm.name, vm.tier) for vm in wizard.selection.taken] == [("a", "Silver"), ("b", "Gold")]
 
 
@@ -318,10 +318,13 @@ def test_a_question_is_marked_at_its_row_and_its_answer_can_be_changed(open_list
     assert page.questions.item(0, 0).text() == "Row 12 (web01..04)"
     assert page.grid.verticalHeaderItem(last).text() == "12"
     assert "several VMs" in page.grid.item(last, 0).toolTip()
-    assert page.totals.text().startswith("11 of 11 VMs: 22 vCPUs")
+    assert page.totals.text().startswith("11 of 11 VMs selected: 22 vCPUs")
     assert not wizard.next.isEnabled()
 
-    for answer, totals in (("Take as several VMs", "14 of 14 VMs: 28 vCPUs"), ("Leave out", "10 of 10 VMs: 20 vCPUs")):
+    for answer, totals in (
+        ("Take as several VMs", "14 of 14 VMs selected: 28 vCPUs"),
+        ("Leave out", "10 of 10 VMs selected: 20 vCPUs"),
+    ):
         box = page.questions.cellWidget(0, 2)
         box.activated.emit(box.findText(answer))
         qtbot.waitUntil(lambda totals=totals: page.totals.text().startswith(totals))
@@ -334,7 +337,9 @@ def test_a_clean_list_shows_its_totals_and_no_warning(open_wizard, qtbot, tmp_pa
     wizard = open_wizard(inventory(tmp_path, 5))
     qtbot.waitUntil(wizard.next.isEnabled)
 
-    assert wizard.columns.totals.text() == "5 of 5 VMs: 20 vCPUs, 64\u00a0GiB of memory, 1,000\u00a0GiB of disks"
+    assert (
+        wizard.columns.totals.text() == "5 of 5 VMs selected: 20 vCPUs, 64\u00a0GiB of memory, 1,000\u00a0GiB of disks"
+    )
     assert (wizard.columns.questions.isVisible(), wizard.warnings.isVisible()) == (False, False)
 
 

@@ -30,7 +30,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     found = compared("article").recommendation
 
     assert str(found.deciding) == (
-        "Of those compared, 2+1 is the least costly variant that meets every target, by our estimates."
+        "Of those compared, 2+1 is the least costly variant that meets every target (costs are estimated)."
     )
     assert list(map(str, found.gives_up)) == ["If a site is lost, the VMs run with less memory."]
     assert str(found.price[0]).replace("\u00a0", " ") == (

@@ -206,8 +206,8 @@ def test_a_target_is_met_only_with_the_whole_error(monkeypatch, error, is_met):
 def test_a_variant_that_is_slightly_cheaper_and_better_is_called_that():
     found = recommendation_of((quoted(10_100, off_count=3), quoted(10_000, off_count=2)))
 
-    assert "is cheaper and better: it leaves fewer VMs off" in str(found.deciding)
-    reason = "It costs 200\u00a0EUR more, mainly for servers, and 1+1 leaves fewer VMs off"
+    assert "is cheaper and better: it leaves fewer VMs down" in str(found.deciding)
+    reason = "It costs 200\u00a0EUR more, mainly for servers, and 1+1 leaves fewer VMs down"
     assert str(found.runner_up.text).startswith(reason)
     assert (found.tied_with, found.price_request, found.step_up) == ((), None, None)
 

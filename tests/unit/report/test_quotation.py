@@ -1,4 +1,4 @@
-"""Save for quotation, and load the distributor's answer."""
+"""Save quote request, and load the distributor's answer."""
 
 import csv
 import io

@@ -39,7 +39,7 @@ from tests.support.issued_projects import issued
 
 BUDGET = "20,000,000 to 21,000,000 EUR"
 """Two servers of 10,000,000, and an estimate for the arrays that disappears in the rounding."""
-QUOTED = r"about 20,0\d\d,000 EUR, of which quotations cover 20,000,000 EUR"
+QUOTED = r"about 20,0\d\d,000 EUR, of which 20,000,000 EUR is from quotations"
 NEXT_BUDGET = "30,000,000 to 31,000,000 EUR over 5 years (indicative)"
 
 
@@ -131,8 +131,8 @@ def with_rest(server, rest):
 
 
 def test_the_rest_is_given_to_two_digits_where_nine_tenths_are_priced():
-    assert plain([with_rest(199_482, 12_650.5).text]) == "about 412,000 EUR, of which quotations cover 398,964 EUR"
-    assert plain([with_rest(45_000, 10_000).text]) == "about 100,000 EUR, of which quotations cover 90,000 EUR"
+    assert plain([with_rest(199_482, 12_650.5).text]) == "about 412,000 EUR, of which 398,964 EUR is from quotations"
+    assert plain([with_rest(45_000, 10_000).text]) == "about 100,000 EUR, of which 90,000 EUR is from quotations"
     assert plain([with_rest(45_000, 10_001).text]) == "90,000 EUR (prices missing)"
 
 
@@ -176,7 +176,7 @@ def test_changes_give_both_quoted_parts():
 
     assert current_version(subject_of(sent(with_budget=False)))
     assert re.match(
-        f"Cost: {QUOTED}, over 5 years → about 22,0\\d\\d,000 EUR, of which quotations cover 22,000,000",
+        f"Cost: {QUOTED}, over 5 years → about 22,0\\d\\d,000 EUR, of which 22,000,000 EUR is from",
         changes(project),
     )
 

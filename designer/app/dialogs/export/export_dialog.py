@@ -323,7 +323,7 @@ class ExportDialog(Dialog):
         elif self._lacks_star:
             texts.append(msg("No variant has the star, so the documents describe this one and recommend none."))
         elif len(project.designs) > 1 and self._document.design_id is None:
-            texts.append(msg("This is the recommended variant."))
+            texts.append(msg("You are exporting the recommended variant."))
         elif len(project.designs) > 1:
             texts.append(msg("This variant is exported alone, without the comparison."))
         if self._review is not None and self._review.issued_as:
@@ -353,8 +353,8 @@ class ExportDialog(Dialog):
             refusal = msg("Until you recommend this variant, you can export only a draft.")
         elif self._review is not None and self._review.to_check:
             refusal = msg_n(
-                "Until you check {n} text, you can export only a draft.",
-                "Until you check {n} texts, you can export only a draft.",
+                "Check {n} of your texts to issue a final version.",
+                "Check {n} of your texts to issue a final version.",
                 self._review.to_check,
             )
         is_as_built = any(file.kind == Profile.AS_BUILT for file in self.files.ticked)
@@ -569,7 +569,7 @@ class ExportDialog(Dialog):
         self._accept_export()
         if self.files.only_file is None:
             self._draft_folder = order.folder if is_draft else None
-            done = msg("Exported to the folder {name}.", name=order.folder.name)
+            done = msg("Exported to the folder “{name}”.", name=order.folder.name)
         else:
             done = msg("Exported to {name}.", name=handover.files[0].name)
         if handover.command is not None:
@@ -577,7 +577,9 @@ class ExportDialog(Dialog):
                 return
             self.issued.emit()
             version, path = order.version or "", self._controller.path
-            done = msg("Version {version} was issued. Save the project to keep it.", version=version)
+            done = msg(
+                "Version {version} was issued. Save the project to keep a record of this version.", version=version
+            )
             if path is not None and self._controller.is_clean:
                 done = msg("Version {version} is recorded in {file}.", version=version, file=path.name)
             self.version.setModified(False)

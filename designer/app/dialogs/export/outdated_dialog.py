@@ -34,7 +34,7 @@ class OutdatedTextsDialog(Dialog):
             "true."
         )
         facts = parts.compact_label(context, Role.DIM)
-        facts.setText(context.text(msg("Now: {facts}", facts=review.facts)))
+        facts.setText(context.text(msg("Current figures: {facts}", facts=review.facts)))
         self.editors = [self._editor(typed) for typed in review.outdated]
         rows = [self._titled(editor) for editor in self.editors]
         texts = scroll_area(container(column(*rows, STRETCH, margins=(12, 8), spacing=10), "openItems"), framed=False)

@@ -27,9 +27,7 @@ class ReviewList(QWidget):
         super().__init__()
         self._context = context
         self._review: ExportReview | None = None
-        self.open_points = parts.link_button(
-            context, msg("Nothing is left to settle before you export."), self._list_items
-        )
+        self.open_points = parts.link_button(context, msg("The design has no open points."), self._list_items)
         self.open_points.setAutoDefault(False)
         self.open_points.setCheckable(True)
         self.state = parts.compact_label(context, Role.DIM)
@@ -45,7 +43,7 @@ class ReviewList(QWidget):
         if is_reviewing:
             state = msg("Checking what is still open…")
         elif review is not None and not count:
-            state = msg("Nothing is left to settle before you export.")
+            state = msg("The design has no open points.")
         self.state.setText(self._context.text(state))
         self.open_points.setText(self._context.text(msg_n("{n} open point", "{n} open points", count)))
         self.open_points.setVisible(count > 0)
@@ -82,7 +80,9 @@ class ReviewList(QWidget):
         links = []
         if item.offers_budget:  # beside the text, this long link would leave it no room
             links.append(
-                parts.secondary_button(context, msg("Print an indicative budget instead"), self.budget_asked.emit)
+                parts.secondary_button(
+                    context, msg("Show an indicative budget (a price range) instead"), self.budget_asked.emit
+                )
             )
             body.addLayout(row(links[-1], STRETCH))
         # Confirming a text for another variant would make it outdated in the project's own documents.

@@ -226,7 +226,7 @@ def totals_text(taken: Sequence[Machine], of: int) -> Message:
         (memory_mib, msg("{size} of memory", size=size_text(memory_mib))),
         (disk_mib, msg("{size} of disks", size=size_text(disk_mib))),
     )
-    text = msg_n("{taken} of {n} VM", "{taken} of {n} VMs", of, taken=len(taken))
+    text = msg_n("{taken} of {n} VM selected", "{taken} of {n} VMs selected", of, taken=len(taken))
     for at, size in enumerate(size for amount, size in sums if amount):
         text = with_commas(text, size) if at else with_label(text, size)
     return text

@@ -80,7 +80,7 @@ class TargetPage(QWidget):
         self.button.changed.connect(self._note_own_setup)
         others = Form(context, label_width=130, field_width=250)
         others.heading(msg("Other variants"))
-        self.each_architecture = others.flag(msg("Propose storage and server counts"))
+        self.each_architecture = others.flag(msg("Propose variants for each kind of storage"))
         self._counts = CountsField(context, others, self.button)
         self.counts = self._counts.line
         self._offer_what_applies()
@@ -115,7 +115,7 @@ class TargetPage(QWidget):
         self.era = add_version_box(form, self._context)
         self.button, self.options = add_setup_button(form, self._context), ProductOptions(self._context, form)
         self.volumes = form.number(msg("Number of CSVs"), 0, _MAX_VOLUMES)
-        self.one_location = form.flag(msg("Both sites in one location"))
+        self.one_location = form.flag(msg("Both sites in one location (campus)"))
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)
         form.heading(msg("Servers"))

@@ -144,14 +144,15 @@ class ProposalPage(QWidget):
             text: Message | str = ""
         elif is_chosen:
             text = msg(
-                "Once added, {first} would be the best variant. The documents will still recommend {label}.",
+                "If you add {first}, it will be the best variant. The documents will still recommend {label}.",
                 first=first.label,
                 label=documented.label,
             )
         else:
-            text = msg("Once added, {first} would be the best variant.", first=first.label)
+            text = msg("If you add {first}, it will be the best variant.", first=first.label)
         self.first_place.setText(self._context.text(text))
-        self.star.setText(self._context.text(msg("Recommend {label}", label=documented.label.replace("&", "&&"))))
+        star_text = msg("Recommend {label} anyway", label=documented.label.replace("&", "&&"))
+        self.star.setText(self._context.text(star_text))
         self.star.setVisible(first is not None and not is_chosen and not is_replaced)
         self.changed.emit()
 

@@ -46,7 +46,7 @@ class RecommendationDetails(QWidget):
             given_up = sentences(*recommendation.gives_up)
             self._add_fold("gives-up", msg("What you give up"), partial(self._fill_text, given_up))
         if neighbours := _neighbours(recommendation):
-            self._add_fold("steps", msg("Cheaper and dearer variants"), partial(self._fill_topics, neighbours))
+            self._add_fold("steps", msg("Cheaper and more expensive variants"), partial(self._fill_topics, neighbours))
         if recommendation.depends_on is not None:
             self._add_fold("conditions", msg("Conditions"), partial(self._fill_text, recommendation.depends_on))
         if recommendation.risks:

@@ -117,8 +117,8 @@ class _CaseFields(QWidget):
         self._shown: dict[QLineEdit, str] = {}
         self.rto, self.rpo = (QLineEdit(placeholderText=text(msg("not set"))) for _ in range(2))
         self.automatic = QCheckBox(text(msg("Recovery must be automatic")))
-        self.follows = QCheckBox(text(msg("Same targets as other VMs")))
-        self.exempt = QCheckBox(text(msg("Restored from backup") if is_tier else msg("No target")))
+        self.follows = QCheckBox(text(msg("Use the targets of VMs without a tier")))
+        self.exempt = QCheckBox(text(msg("A restore from backup is enough") if is_tier else msg("No target")))
         head = plain_label(context, TARGET_HEADS[is_site], face=Face.SEMIBOLD)
         times = form((text(msg("RTO")), self.rto), (text(msg("RPO")), self.rpo))
         self.setLayout(column(head, times, self.automatic, self.follows, self.exempt, STRETCH, spacing=8))

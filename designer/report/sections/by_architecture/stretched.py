@@ -59,8 +59,8 @@ class StretchedWriter(ArchitectureWriter):
         primary, secondary = design.node_count(SiteRole.PRIMARY), design.node_count(SiteRole.SECONDARY)
         if primary == secondary:
             return SiteText(
-                msg_n("One cluster has {n} server at each site.", "One cluster has {n} servers at each site.", primary),
-                msg_n("One cluster has {n} server in each rack.", "One cluster has {n} servers in each rack.", primary),
+                msg_n("The cluster has {n} server at each site.", "The cluster has {n} servers at each site.", primary),
+                msg_n("The cluster has {n} server in each rack.", "The cluster has {n} servers in each rack.", primary),
             ).in_document(design)
         at_sites = msg_n(
             "The cluster has {n} server at the primary site and {secondary} at the secondary.",

@@ -62,7 +62,7 @@ def cost_figure(cost: StatedCost) -> HeadlineFigure:
     figure = money_text(cost.total.priced, cost.currency)
     meaning = period
     if cost.form is CostForm.QUOTED:
-        meaning = msg("{total}, of which quotations cover {quoted}", total=period, quoted=figure)
+        meaning = msg("{total}, of which {quoted} is from quotations", total=period, quoted=figure)
         figure = capitalised(rough_total_text(cost.total.priced, cost.total.estimated, cost.currency))
         if cost.yearly.priced:
             meaning = msg("{cost}; the quoted purchase is {purchase}", cost=meaning, purchase=purchase)

@@ -254,7 +254,7 @@ def pool_degraded(claim: Claim) -> None:
     expect(readings.nodes_without_pool_copies(claim.state), "every server has its copies")
 
 
-@checks(AT_THE_END, "{n} volume is unprotected.")
+@checks(AT_THE_END, "{n} volume has no up-to-date copy.")
 def unprotected(claim: Claim) -> None:
     claim.expect_count(readings.unreplicated(claim.state))
 

@@ -104,7 +104,7 @@ def test_a_cheaper_count_on_unequal_servers_and_a_larger_one_are_named():
     assert len(bought_sizes(best)) == 1 < len(bought_sizes(cheaper.design))
     assert "servers of different sizes" in str(cheaper.text)
     assert counts_of(best)[1] == 1 < counts_of(larger.design)[1]
-    assert "leaves fewer VMs off when a site and then a server fail" in str(larger.text)
+    assert "leaves fewer VMs down if a server fails after a site is lost" in str(larger.text)
 
 
 def test_a_cheaper_count_on_servers_above_the_usual_size_is_named(tmp_path):

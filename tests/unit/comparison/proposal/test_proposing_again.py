@@ -200,7 +200,7 @@ def test_the_proposal_of_a_product_that_no_longer_works_goes():
 
 @pytest.mark.every_case
 def test_update_names_a_cheaper_node_count_that_the_project_lacks():
-    assert str(cheaper_node_counts(oversized())[OWN]).startswith("2+1 would cost")
+    assert "variant 2+1 would cost" in str(cheaper_node_counts(oversized())[OWN])
     assert not cheaper_node_counts(proposed())
 
 

@@ -146,7 +146,7 @@ def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
     found = recommended(servers(7, 16, 768), servers(2, 64, 1024))
 
     assert plain(found.deciding) == (
-        "Of those compared, 2+2 is the least costly variant that meets every target, by our estimates."
+        "Of those compared, 2+2 is the least costly variant that meets every target (costs are estimated)."
     )
     assert plain(found.runner_up.text).startswith("It has 10 servers more and costs about ")
     assert "by our estimate" in plain(found.runner_up.text)
@@ -234,8 +234,9 @@ def test_the_step_up_names_the_vms_that_no_longer_stay_off():
         designs = [changed(design, "nodes", node_id, memory_mib=128 * GIB) for design in designs]
     found = recommended(*designs)
 
-    assert "In return, it leaves fewer VMs off when a site and then a server fail (0 instead of 3)." in plain(
-        found.step_up.text
+    assert (
+        "In return, it leaves fewer VMs down if a server fails after a site is lost (0 VMs instead of 3 VMs)."
+        in plain(found.step_up.text)
     )
 
 

@@ -63,7 +63,8 @@ def test_the_question_gives_the_saving():
 
     assert question.amount == pytest.approx(arrays - pool)
     saving_percent = round(100 - 100 * pool / arrays)
-    assert f"s2d-stretch would rank first. That variant costs about {saving_percent}\u00a0% less" in str(question.text)
+    assert "s2d-stretch would rank first." in str(question.text)
+    assert f"{project.designs[1].label}, it costs about {saving_percent}\u00a0% less" in str(question.text)
 
 
 def test_the_winner_is_called_the_least_costly_only_of_the_rest():

@@ -66,7 +66,7 @@ def test_the_status_names_all_that_is_not_as_designed():
         "Array S and the witness are down.",
         "S2 is switched off.",
         "P1 stays paused for maintenance until an administrator resumes it.",
-        "4 volumes are unprotected.",
+        "4 volumes have no up-to-date copy.",
     ]
     assert list(map(plain, now.moves)) == ["3 VMs run on other servers."]
 

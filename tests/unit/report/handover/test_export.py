@@ -199,8 +199,8 @@ def test_a_part_whose_price_was_typed_for_another_size_is_open():
     assert CheckPlace.PRICES not in places(quoted.evolve(document=quoted.document.evolve(indicative_budget=True)))
     missing, lost = (item for item in items if item.place is CheckPlace.PRICES)
     assert missing.offers_budget
-    assert str(lost.text).endswith(
-        "This item has no price in the bill of materials, because you entered its price for a different specification."
+    assert str(lost.text).startswith(
+        "The bill of materials has no price for the following item, because your price was for a different"
     )
 
     of_template = tuple(item.evolve(is_from_template=True) for item in resized.prices.items)

@@ -216,7 +216,7 @@ def test_the_slides_follow_the_architects_choice():
 
     assert slides[SlideTopic.OPTIONS].headline.endswith("we recommend 4+4")
     assert "The client owns the racks." in body(slides[SlideTopic.OPTIONS])
-    assert slides[SlideTopic.DESIGN].headline.startswith("One cluster has 4 servers at each site")
+    assert slides[SlideTopic.DESIGN].headline.startswith("The cluster has 4 servers at each site")
     assert slides[SlideTopic.FAILURE].film.film.design.id == large.id
 
 

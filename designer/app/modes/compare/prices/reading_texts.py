@@ -24,7 +24,7 @@ def price_advice(reading: ListReading) -> Message:
         remedy = msg("Enter a mark-up; with 0 they are printed as they are.")
         return sentences(purchase_prices_text(reading.purchase_headings), remedy)
     return msg(
-        "The client will see the prices under {headings}. If they are what you pay, add a mark-up.",
+        "The prices under {headings} will be shown to the client. If these are your purchase prices, enter a mark-up.",
         headings=tuple(map(quoted_heading, reading.price_headings)),
     )
 

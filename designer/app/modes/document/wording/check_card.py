@@ -48,7 +48,7 @@ class CheckCard(QFrame):
         earlier, now = state.replaced, state.passage.generated
         spoken = msg("Generated before: {before} Generated now: {now}", before=earlier, now=now)
         if state.check_reason is CheckReason.FACTS_CHANGED:
-            spoken = msg("Now: {facts}", facts=state.facts.text)
+            spoken = msg("Current figures: {facts}", facts=state.facts.text)
             earlier = now = self._context.text(spoken)
         elif state.check_reason is CheckReason.OTHER_LANGUAGE:
             earlier = now  # the words of two languages have nothing in common

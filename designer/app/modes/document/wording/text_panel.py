@@ -113,7 +113,7 @@ class TextPanel(QWidget):
         self.next_link = link_button(context, msg("Next to check ({n})", n=0), self._go_to_next_to_check)
         self.hidden_link = link_button(context, msg("Hidden in this chapter ({n})", n=0), self._go_to_next_hidden)
         self.chapter_link = link_button(context, msg("Add text to this chapter"), self._go_to_chapter_text)
-        self.slides_link = link_button(context, msg("Edit more slide texts"), partial(self._go_to, SLIDES))
+        self.slides_link = link_button(context, msg("Edit texts used only on slides"), partial(self._go_to, SLIDES))
         # Next to check is last, so that it stays under the pointer while the other links come and go.
         links = (self.risks_link, self.slides_link, self.chapter_link, self.hidden_link, self.next_link)
         foot = column(*(aligned(link, Qt.AlignmentFlag.AlignLeft) for link in links), margins=(PADDING, 6), spacing=0)
