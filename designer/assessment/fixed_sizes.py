@@ -75,7 +75,7 @@ def _lines(design: Design, sizes: list[tuple[str, Message, Message, Message]]) -
             )
         else:
             line = msg(
-                "{what} is fixed at {size}. Automatic sizing would choose {needed}.",
+                "{what}: set manually to {size}. Automatic sizing would choose {needed}.",
                 what=what,
                 size=size,
                 needed=needed,

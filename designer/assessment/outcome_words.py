@@ -80,7 +80,7 @@ OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
 }
 _RESTARTS_ON_SITE = SiteText(msg_in("outcome", "VMs restart on site"), msg_in("outcome", "VMs restart in the rack"))
 RESTARTS_ELSEWHERE = SiteText(
-    msg_in("outcome", "Restarts at the other site"), msg_in("outcome", "Restarts in the other rack")
+    msg_in("outcome", "VMs restart at other site"), msg_in("outcome", "VMs restart in other rack")
 )
 ASSUMED_LOSS = msg("data loss assumed")
 _DATA_LOSS_NOTES = {

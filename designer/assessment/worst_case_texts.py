@@ -32,10 +32,24 @@ def other_failure_note(design: Design, effect: Effect) -> Message:
     """Give the result of a failure that is not the worst, in a clause that names it."""
     recovery, event = effect.recovery, event_name(design, effect)
     is_node_elsewhere = effect.changes_site and single_kind(design, effect) is FailureKind.NODE
+    has_outage_time = 0 < recovery.time_s < inf
+    if has_outage_time and recovery.is_automatic:
+        time = outage_cell(recovery)
+        if is_node_elsewhere:
+            restart = SiteText(
+                msg("after losing {event}, VMs restart at the other site in {time}", event=event, time=time),
+                msg("after losing {event}, VMs restart in the other rack in {time}", event=event, time=time),
+            )
+            clause = worded_for(restart, design)
+        else:
+            clause = msg("after losing {event}, VMs recover automatically in {time}", event=event, time=time)
+        loss = loss_note(recovery)
+        return with_aside(clause, loss) if loss else clause
+
     place = worded_for(OTHER_SITE, design) if is_node_elsewhere else None
     automatic = None if is_node_elsewhere else msg("automatic recovery")
     result = with_commas(automatic if recovery.is_automatic else means_cell(recovery), place, loss_note(recovery))
-    if not 0 < recovery.time_s < inf:
-        return msg("losing {event} instead: {result}", event=event, result=result)
-    stop = msg("losing {event} instead stops VMs for {time}", event=event, time=outage_cell(recovery))
+    if not has_outage_time:
+        return msg("after losing {event}: {result}", event=event, result=result)
+    stop = msg("after losing {event}, VMs stop for {time}", event=event, time=outage_cell(recovery))
     return with_aside(stop, result)

@@ -77,9 +77,9 @@ ARTICLE = Sample(
     "article",
     msg("Hyper-V across two sites: 1+1, 2+2 or 2+1"),
     msg(
-        "These variants were considered for a real cluster on Windows Server 2008 R2. In 1+1, a failed server "
-        "sends its VMs to the other site, and 2+2 needs a fourth server. The client chose 2+1. If the primary "
-        "site is lost, an administrator starts all VMs on the one remaining server, with less memory."
+        "These variants were considered for a real cluster on Windows Server 2008 R2. The client chose 2+1, because "
+        "1+1 restarts a failed server's VMs at the other site and 2+2 needs a fourth server. If the primary site is "
+        "lost, an administrator starts all VMs on the remaining server, where they get less memory."
     ),
     question=msg("Why did a real client choose 2+1?"),
 )
@@ -101,10 +101,9 @@ EXAMPLES: tuple[Sample, ...] = (
         "stretch-or-replicate",
         msg("Stretch or replicate"),
         msg(
-            "The same 120 VMs run on one cluster stretched across two sites, on two clusters with Hyper-V Replica, "
-            "or at a single site. The client's target is that production runs again within four hours of losing a "
-            "site. Two clusters are the cheapest variant that meets it. A single site would need days to restore "
-            "from backup."
+            "There are three variants for 120 VMs: one stretched cluster, two clusters with Hyper-V Replica, and a "
+            "single site. Production must run again within four hours of losing a site. Two clusters are the cheapest "
+            "way to meet that target. A single site would need days to restore from backup."
         ),
         question=msg("One cluster across both sites, or two clusters?"),
     ),
@@ -112,10 +111,10 @@ EXAMPLES: tuple[Sample, ...] = (
         "existing-cluster",
         msg("Improve a cluster that exists"),
         msg(
-            "Today is the client's cluster as it runs now. It would stop if the primary site were lost. The variant "
-            "Improved keeps its servers and arrays. It adds memory, moves the witness to the cloud and copies one "
-            "more volume to the other site, so that all VMs restart automatically. Its costs include only what is "
-            "added."
+            "The tab “Today” shows the client's current cluster, which would stop if the primary site were lost. "
+            "“Improved” keeps the same servers and arrays. It adds memory, moves the witness to the cloud and copies "
+            "one more volume to the other site, so that all VMs restart automatically. Only the additions count as "
+            "costs."
         ),
         question=msg("What should change in an existing cluster?"),
     ),
@@ -126,9 +125,9 @@ LESSONS: tuple[Sample, ...] = (
         "quorum",
         msg("Votes and a witness at a third site"),
         msg(
-            "A cluster runs only while it has more than half of its votes, which is called quorum. Here each of the "
-            "three servers has a vote, and so has the witness, a file share at a third site. The primary site is "
-            "about to fail, and two of the four votes with it."
+            "A cluster runs only while it has quorum: more than half of all votes. Here each of the three servers has "
+            "a vote, and so has the witness, a file share at a third site. The primary site, which holds two of the "
+            "four votes, is about to fail."
         ),
         question=msg("Why can a healthy site fail to take over?"),
         lesson=Lesson(
@@ -164,9 +163,9 @@ LESSONS: tuple[Sample, ...] = (
         "rolling-disaster",
         msg("A rolling disaster"),
         msg(
-            "The storage array at the primary site copies every write to the secondary site. First the link for "
-            "this replication fails, and the VMs keep running. Ten minutes later the primary site fails too. The "
-            "remaining copy lacks those ten minutes, so the cluster leaves the decision to an administrator."
+            "The storage array at the primary site copies every write to the secondary site. First the link for this "
+            "replication fails, and the VMs keep running. Ten minutes later the primary site fails too. The remaining "
+            "copy lacks those ten minutes, so an administrator must decide whether to use it."
         ),
         question=msg("What if replication stops before a site fails?"),
         lesson=Lesson(
@@ -183,9 +182,9 @@ LESSONS: tuple[Sample, ...] = (
         "small-survivor",
         msg("A small surviving server"),
         msg(
-            "Five VMs run on two servers at the primary site, and both servers are about to fail. The only server "
-            "at the secondary site, S1, has 16 GiB of memory. The VMs have static memory, which means that each "
-            "starts only if all of its memory is free. Together they need 23 GiB."
+            "Five VMs run on two servers at the primary site, and both servers are about to fail. The only server at "
+            "the secondary site, S1, has 16 GiB of memory. The VMs have static memory, so a VM starts only if S1 can "
+            "give it the full amount. Together they need 23 GiB."
         ),
         question=msg("Can one small server run all the VMs?"),
         lesson=Lesson(
@@ -203,8 +202,8 @@ LESSONS: tuple[Sample, ...] = (
         msg("Storage Replica: 2+2"),
         msg(
             "Storage Replica, a part of Windows Server, copies each volume to the other site, but only the original "
-            "can be used. VM-01 is about to move to the secondary site while it runs. Its disk stays at the "
-            "primary site, so it then reads and writes across the link between the sites."
+            "can be used. VM-01 is about to move to the secondary site while it runs. Its disk stays at the primary "
+            "site, so the VM will read and write across the link between the sites."
         ),
         question=msg("Does a VM's disk follow it to the other site?"),
         lesson=Lesson(

@@ -113,7 +113,7 @@ def _wait_for_resync(design: Design, scenario: Scenario, timeline: Timeline) -> 
 
 
 def _return_label(design: Design) -> Message:
-    return msg("Planned failover back to {site}", site=clusters_of(design).primary.sites[0].name)
+    return msg("Planned failback to {site}", site=clusters_of(design).primary.sites[0].name)
 
 
 def next_recovery(

@@ -19,7 +19,7 @@ from designer.model.design import Design
 NOT_AS_DESIGNED = msg("Differences from the design")
 _VMS, _QUORUM = msg_in("status", "VMs"), msg_in("status", "Quorum")
 _SECOND_COPY, _DATA_LOST = msg_in("status", "Second copy"), msg_in("status", "Data lost")
-_ALL_COPIES = msg_in("status", "All copies")
+_ALL_COPIES = msg_in("status", "Fully mirrored")
 
 
 class StatusRow(Struct, frozen=True):

@@ -67,7 +67,7 @@ def test_the_card_names_a_set_size_that_is_too_small(show_cards, controller):
     cards = show_cards(one_site(2, 512), one_site(3, 512))
     for node_id in ("p1", "p2"):
         controller.run(SetProperty(controller.design_id, node_id, "memory_mib", 256 * GIB))
-    too_small = "Memory (P1 and P2) is fixed at 256 GiB. Automatic sizing would choose 512 GiB."
+    too_small = "Memory (P1 and P2): set manually to 256 GiB. Automatic sizing would choose 512 GiB."
     assert texts(cards)[0].split("\n")[1:3] == ["Too small.", too_small]
 
 

@@ -103,7 +103,7 @@ def untruths_of_card(design, actions, card, played, anyway):
         yield "is silent about the VMs that are down"
     if adds_loss and "lost" not in note and label != "Restore from backup":
         yield "is silent about lost changes"
-    if "changes are lost" in note and not played.has_lost:
+    if "recent data is lost" in note and not played.has_lost:
         yield "claims lost changes"
     can_lose = can_destroy_copy or played.switches_async_volume
     if "may be lost" in note and not can_lose and not play(design, [*actions, WRITING], card.event).has_lost:

@@ -47,12 +47,12 @@ def restore_figures(restore: Restore) -> Message:
     if last.wait_s == inf:
         time = msg("{time} plus the wait for new hardware", time=time)
     loss = estimate_text(last.rpo_s)
-    return msg("the restore of {vms} takes {time} (data loss: {loss})", vms=vms, time=time, loss=loss)
+    return msg("restoring {vms} from backup takes {time}, and {loss} of data is lost", vms=vms, time=time, loss=loss)
 
 
 def restore_advice(restore: Restore | None) -> Message:
     if restore and not restore.is_possible:
         return msg("Keep a copy of the backups at another location.")
     if restore and restore.last.wait_s:
-        return msg("Contract for replacement hardware, and test the restore.")
+        return msg("Sign a contract for the delivery of replacement hardware, and test the restore.")
     return msg("Test the restore twice a year.")

@@ -267,7 +267,10 @@ def _services_only_in(cluster: Design, design: Design) -> Iterator[Observation]:
                         "start without the cluster."
                     ),
                 ),
-                msg("Run at least one of them outside the cluster, on a separate server or a host's local disk."),
+                msg(
+                    "Run at least one of them outside the cluster: on a separate machine, or as a non-clustered VM on "
+                    "a server's local disk."
+                ),
                 limit=first if starts_alone else None,
             )
 
@@ -282,8 +285,8 @@ def _start_without(design: Design, dependent: set[WitnessKind]) -> Message:
             witness=witness.name,
         )
     return msg(
-        "The cluster and its CSVs can start without these VMs. But if the cluster ever fails to start, these VMs stay "
-        "down too, and you must repair the cluster without them."
+        "The cluster and its CSVs can start without these VMs. The risk is that any fault that stops the cluster also "
+        "stops these VMs, so their services are missing while you repair it."
     )
 
 

@@ -377,7 +377,10 @@ def unencrypted(design: Design, clusters: Clusters) -> Iterator[Observation]:
     if links and clusters.replicated and clusters.settings.authentication is ReplicaAuthentication.KERBEROS:
         yield Observation(
             links,
-            msg("With Kerberos, the VMs' disks cross {links} unencrypted.", links=named(design, links)),
+            msg(
+                "Hyper-V Replica uses Kerberos authentication, so it sends the VMs' data unencrypted over {links}.",
+                links=named(design, links),
+            ),
             msg("Use certificates unless the link is private or encrypted."),
         )
 

@@ -148,11 +148,12 @@ def maximum_out_of_reach(design: Design) -> Iterator[Observation]:
         yield Observation(
             tuple(short),
             msg(
-                "The VMs on {nodes} cannot all reach their maximum memory at once; the shortfall is up to {missing}.",
+                "If all VMs on {nodes} grew to their maximum memory at once, up to {missing} would be missing. This "
+                "includes VMs that move there after a failure.",
                 nodes=named(design, short),
                 missing=memory_text(max(short.values())),
             ),
-            msg("No action is needed while demand stays below the maximum."),
+            msg("No action is needed unless the VMs need their maximum memory at the same time."),
         )
 
 
@@ -167,8 +168,8 @@ def static_on_a_small_survivor(design: Design) -> Iterator[Observation]:
             yield Observation(
                 (*ids(placement.survivors), *ids(stuck)),
                 msg(
-                    "{event} the VMs have {available} of memory on {nodes}. The static memory of {vms} needs {taken}, "
-                    "and Hyper-V cannot reclaim any of it for other VMs.",
+                    "{event} only {available} of memory is available on {nodes}. Static memory takes {taken} (for "
+                    "{vms}), and Hyper-V cannot reduce static memory to make room.",
                     event=_event(design, placement.lost),
                     nodes=named(design, ids(placement.survivors)),
                     available=memory_text(sum(node.available_mib for node in placement.survivors)),

@@ -178,8 +178,8 @@ def witness_makes_even(design: Design) -> Iterator[Observation]:
         (design.witness.id, *(node.id for node in design.nodes if node.votes)),
         msg(
             "{witness} raises the number of votes from {nodes} to {total}, so quorum needs {need} votes instead of "
-            "{before}. Even with the witness, {site} has only {fewest} of them. Without it, {other} has {most}. The "
-            "witness therefore lowers availability.",
+            "{before}. Together with the witness, {site} has only {fewest} votes. If there were no witness, {other} "
+            "would have quorum with its own {most} votes. The witness therefore lowers availability.",
             witness=design.witness.name,
             total=votes.total,
             nodes=nodes,
@@ -215,7 +215,7 @@ def no_majority_after_site_loss(design: Design) -> Iterator[Observation]:
                 "When {lost} fails, {left} has {own} of {total} votes and {need} are needed. The cluster stops until "
                 "an administrator forces quorum on {nodes}, but the requirements call for automatic failover.",
                 lost=loss.lost.name,
-                left=msg("{site} together with the witness", site=left) if witness else left,
+                left=msg("{site}, even with the witness,", site=left) if witness else left,
                 own=loss.own + witness,
                 total=loss.total,
                 need=loss.need,

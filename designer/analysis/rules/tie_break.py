@@ -75,13 +75,13 @@ def tie_break_left_to_chance(design: Design) -> Iterator[Observation]:
     yield Observation(
         even,
         msg(
-            "If the witness fails, the cluster removes the vote of one server to avoid a tie. No preferred site "
-            "guides that choice, so chance decides which site would keep quorum on its own."
+            "If the witness fails, the cluster removes the vote of one server to avoid a tie. It picks that server at "
+            "random, so you cannot know which half of the cluster would keep quorum on its own."
         )
         if has_witness
         else msg(
-            "Without a voting witness, the cluster removes the vote of one server to avoid a tie. No preferred site "
-            "guides that choice, so chance decides which site would keep quorum on its own."
+            "Without a voting witness, the cluster removes the vote of one server to avoid a tie. It picks that "
+            "server at random, so you cannot know which half of the cluster would keep quorum on its own."
         ),
         worded_for(remedy, design),
         severity=Severity.INFO if has_witness else None,

@@ -83,7 +83,7 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
         details.append(left_out_note(len(left_out.left_out), left_out.planned_off_count))
     details.append(configured_off_note(design, effect.off_as_configured))
     if figures.is_of_storage:
-        details.append(msg("worst case: {event} fails", event=effect.title))
+        details.append(msg("worst if only {event} fails", event=effect.title))
     details += [other.note for other in figures.others]
 
     return RequirementRow(

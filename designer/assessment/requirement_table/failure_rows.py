@@ -129,7 +129,7 @@ def then_server_row(variant: Assessment) -> RequirementRow:
             result = msg_n("the only VM stays off", "all {n} VMs stay off", off)
         detail: Message | None = with_semicolons(msg("until the repair"), _more_on_backup(on_backup))
     elif on_backup:
-        result, kind = msg("the protected VMs run again"), "running"
+        result, kind = msg("replicated VMs run again"), "running"
         relying = msg_n("{n} VM relies on backup", "{n} VMs rely on backup", on_backup)
         detail = with_semicolons(_load_condition(design), relying)
     else:

@@ -407,7 +407,7 @@ def _by_targets(first: Assessment, rivals: Sequence[Assessment], ruled_out: Sequ
             claim=claim,
         )
     if unique:
-        return msg("No variant meets every target, but only {label} {claim}.", label=label, claim=claim)
+        return msg("No variant meets every target; {label} is the only one that {claim}.", label=label, claim=claim)
     names: dict[str, Message | str] = {"label": label, "rival": rival, "claim": claim}
     if first.meets_targets:
         return msg(

@@ -72,6 +72,8 @@ def cost(variant: Assessment, base: Assessment, variants: Sequence[Assessment]) 
     if not total.is_estimated:
         return OverviewAnswer(difference, reason, joined(against, typed, example))
 
+    if not cost_difference(total, base.total).amount:
+        difference = msg("Same as the baseline")
     text = percent_text(100) if is_base else difference
     method = msg_n(
         "Parts without a price are estimated, and the variants are compared over {n} year.",

@@ -21,7 +21,7 @@ def design_caveats(designs: Sequence[Design]) -> tuple[Message, ...]:
 
 def _ownership_notes(designs: Sequence[Design]) -> Iterator[Message | None]:
     if any(map(owned_items, designs)):
-        yield msg("The client's own equipment is not in the cost.")
+        yield msg("Costs exclude what the client already owns.")
     for design in designs:
         if unused := unused_equipment_text(design, designs):
             yield with_label(design.label, unused)

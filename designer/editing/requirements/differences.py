@@ -182,7 +182,7 @@ def _memory_mib(vm: VirtualMachine) -> int:
 
 
 def _one_of(name: str, count: int) -> Message:
-    return msg("{count} VMs differ, for example {name}", name=name, count=count)
+    return msg("{name}, one of {count} VMs that differ", name=name, count=count)
 
 
 def _value_text(name: str, value: object) -> Message | str:

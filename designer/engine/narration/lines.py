@@ -170,7 +170,7 @@ def _interruption_fact(design: Design, result: ActionResult) -> Message | None:
     """Return a clause about what is down, did not move or restarted, in that order; None if nothing did."""
     has_restarts = bool(result.protected_restarts and result.restart_outage_us) and not result.unconverged
     if result.reported_down:
-        down = msg("Down: {what}", what=vms_text(design, result.reported_down))
+        down = msg("{what} still down", what=vms_text(design, result.reported_down))
         are_others_back = has_restarts and set(result.vms_down).isdisjoint(result.protected_restarts)
         return with_semicolons(down, _back_fact(design, result)) if are_others_back else down
     if result.stayed:

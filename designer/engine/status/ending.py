@@ -274,7 +274,7 @@ def _longest_pause(design: Design, timeline: Timeline) -> Message | None:
     if timeline.io_pause_us > pause_us:
         time = duration_text(timeline.io_pause_us)
         if timeline.io_pause_us > timeline.arbitration_pause_us:
-            return msg("Disk I/O paused for an assumed {time}.", time=time)
+            return msg("Disk I/O paused for {time} (an assumed figure).", time=time)
         return msg("Disk I/O paused for {time}.", time=time)
     if pause_us:
         return msg("The longest pause was {time}.", time=duration_text(pause_us))

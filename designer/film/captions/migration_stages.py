@@ -177,7 +177,7 @@ def _resource_caption(episodes: Episodes, vm_id: str, variant: StageOfMove, node
         return Caption(
             titles.get(variant.resource) or msg("{node} starts {resource}", node=node, resource=name),
             msg("The resource {resource} comes online on {node}.", resource=name, node=node),
-            rule=msg("A resource starts after the resources that it depends on."),
+            rule=msg("The resources start in dependency order, the VM last."),
         )
     titles = {
         ResourceKind.VM: msg("{node} takes {vm} offline", node=node, vm=vm),
@@ -185,7 +185,7 @@ def _resource_caption(episodes: Episodes, vm_id: str, variant: StageOfMove, node
         ResourceKind.DISK: msg("{node} detaches the disk of {vm}", node=node, vm=vm),
         ResourceKind.ENABLER: msg("{node} gives up control of the storage", node=node),
     }
-    rule = msg("A resource stops before the resources that it depends on.")
+    rule = msg("The resources stop in dependency order, the VM first.")
     if variant.resource == ResourceKind.ENABLER:
         rule = msg("This resource controls which array is writable.")
     return Caption(

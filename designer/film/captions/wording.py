@@ -89,7 +89,9 @@ _OF_SUBJECTS = {
         0,
     ),
     Topic.REPLICATION_REVERSED: msg_n(
-        "{who} is now copied in the opposite direction", "{who} are now copied in the opposite direction", 0
+        "Replication of {who} now runs in the opposite direction",
+        "Replication of {who} now runs in the opposite direction",
+        0,
     ),
     Topic.RESYNC_REQUESTED: msg_n(
         "An administrator restarts the copying of {who}", "An administrator restarts the copying of {who}", 0
@@ -211,7 +213,8 @@ def _of_new_side(template: Message, episodes: Episodes, remarks: _Remarks) -> Ca
     )
     pause_us = max((episodes.outage_us(outage) for outage in outages if outage is not None), default=0)
     return Caption(
-        title, msg("Disk I/O paused for an assumed {time}.", time=duration_text(pause_us)) if pause_us else None
+        title,
+        msg("Disk I/O paused for {time} (an assumed figure).", time=duration_text(pause_us)) if pause_us else None,
     )
 
 

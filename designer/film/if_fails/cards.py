@@ -173,7 +173,7 @@ def _name(design: Design, result: TrialResult) -> Message:
 
 def _data_note(design: Design, result: TrialResult) -> Message | None:
     if result.loses_changes:
-        return msg("changes are lost")
+        return msg("recent data is lost")
     if result.may_lose_changes:
         return msg("data may be lost")
     if result.loses_only_copy and result.has_no_backup_left:

@@ -153,7 +153,7 @@ _NAMES: tuple[tuple[Enum, *tuple[Message | str, ...]], ...] = (
     (NetworkRole.STORAGE, msg_in("role of a network", "Storage"), msg_in("role of a network", "storage")),
     (NetworkRole.REPLICATION, msg_in("role of a network", "Replication"), msg_in("role of a network", "replication")),
     (NetworkLayout.CONVERGED, msg_in("network layout", "Converged")),
-    (NetworkLayout.SEPARATE_STORAGE, msg_in("network layout", "Separate storage")),
+    (NetworkLayout.SEPARATE_STORAGE, msg_in("network layout", "Separate for storage")),
     (NetworkLayout.SEPARATE_ALL, msg_in("network layout", "All separate")),
     (Teaming.SET, "SET", "Switch Embedded Teaming (SET)"),
     (Teaming.LBFO, "LBFO", "NIC Teaming (LBFO)"),

@@ -192,7 +192,7 @@ def test_bad_input_is_explained_and_changes_nothing(inspector, controller, eleme
 def test_the_layout_is_a_setting_of_the_cluster(inspector, controller):
     choice = inspector.form.layout_choice
 
-    _choose(choice.box, "Separate storage")
+    _choose(choice.box, "Separate for storage")
     assert {len(node.ports) for node in controller.design.nodes} == {4}
 
     _choose(choice.box, "No switches")
@@ -200,7 +200,7 @@ def test_the_layout_is_a_setting_of_the_cluster(inspector, controller):
     assert "not part of the design" in choice.meaning.text()
 
     controller.undo()
-    assert choice.box.currentText() == "Separate storage"
+    assert choice.box.currentText() == "Separate for storage"
 
 
 def test_networks_are_pasted_from_a_sheet(controller):

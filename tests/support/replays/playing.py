@@ -119,7 +119,7 @@ def _has_lost_writes(design, timeline, vm_ids):
 
 def _against_words(design, row, timeline):
     """The figures that a client reads must be those of the row's event."""
-    result, text = row.shown_by, plain(row.whole_result).partition("losing ")[0]
+    result, text = row.shown_by, plain(row.whole_result).partition("after losing ")[0]
     if row.id == RowId.EVACUATION and "not possible" not in text:
         if plain(duration_text(timeline.actions[0].busy_us)) not in text:
             yield f"the site is empty after {timeline.actions[0].busy_us} us, but the row reads {text!r}"

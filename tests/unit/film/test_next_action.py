@@ -268,6 +268,6 @@ def test_the_way_back_waits_for_the_resynchronization_after_half_past_six(begins
     labels, runs = followed(design, sequence(*actions).evolve(begins_at_min=begins_at_h * 60))
 
     wait, way_back = runs[-1].actions[-2:]
-    assert labels == ["Planned failover back to the primary site"]
+    assert labels == ["Planned failback to the primary site"]
     assert begins_at_h * 60 + (wait.start_us + wait.action.wait_ms * 1000) // MINUTE_US == 18 * 60 + 30
     assert (way_back.refusal, runs[-1].end.replica.at_standby) == (None, ())

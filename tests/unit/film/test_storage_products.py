@@ -76,7 +76,7 @@ def test_a_volume_move_pauses_io_and_then_changes_the_source():
     switch = _beat(film, "CSV-01 switches to Array S")
     scenes = [film.frame(film.step_cue(step)) for step in switch.steps]
 
-    assert str(switch.detail).startswith("Disk I/O paused for an assumed 5")
+    assert str(switch.detail).startswith("Disk I/O paused for 5\u00a0s (an assumed figure).")
     assert any("I/O paused" in text.text for scene in scenes for text, _ in texts_of(scene.by_key["array-p"].marks))
 
 

@@ -25,7 +25,7 @@ def test_a_planned_failover_has_one_beat_for_each_stage(vms):
     assert [re.split(" on | after ", title)[0] for title in narrated] == [
         f"A planned move of {vms} VMs to the secondary site begins",
         f"The last of {vms} VMs shuts down",
-        f"{vms} VMs are now copied in the opposite direction",
+        f"Replication of {vms} VMs now runs in the opposite direction",
         f"The last of {vms} VMs starts from its copy",
         f"The last of {vms} VMs has started, but users cannot reach it yet",
         f"{vms} VMs run again",
@@ -64,7 +64,7 @@ def test_the_administrator_fails_over_repairs_and_returns():
         "Fail over to the replicas",
         "Repair: Primary site",
         "Reverse replication",
-        "Planned failover back to the primary site",
+        "Planned failback to the primary site",
     ]
 
 

@@ -97,10 +97,10 @@ def test_two_failures_strike_at_one_instant(page):
     lines = page.column.lines
 
     QTest.mouseClick(lines.viewport(), LEFT, pos=lines.menu_button(1).center())
-    click_entry("Start with the one before")
+    click_entry("Start with the previous action")
 
     assert [result.start_us for result in page.facts.timeline.actions] == [0, 0]
-    assert str(lines.rows[1].start) == "With the one before"
+    assert str(lines.rows[1].start) == "With the previous action"
 
 
 def test_save_asks_for_a_name_however_short_the_scenario_is(page, workspace):

@@ -95,7 +95,7 @@ def longest_pause(claim: Claim) -> None:
     _expect_longest(claim, _with_and_without_backup(ledger, pauses))
 
 
-@checks(_IN_ENDING, "Disk I/O paused for {time}.", "Disk I/O paused for an assumed {time}.")
+@checks(_IN_ENDING, "Disk I/O paused for {time}.", "Disk I/O paused for {time} (an assumed figure).")
 def io_paused(claim: Claim) -> None:
     expect(claim.ledger.io_pauses, "it never paused")
     claim.expect_time(max(pause.length_us for pause in claim.ledger.io_pauses))

@@ -420,7 +420,7 @@ def _left_down(claim: Claim) -> Share:
     return share
 
 
-@checks(IN_RESULTS, "Down: {names}.", "Down: {what}")
+@checks(IN_RESULTS, "Down: {names}.", "{what} still down")
 def down(claim: Claim) -> None:
     share = _left_down(claim)
     if claim.passage.says("off as planned"):
@@ -440,7 +440,7 @@ def shut_down(claim: Claim) -> None:
 @checks(IN_RESULTS, "{vms} off as planned")
 def off_as_planned(claim: Claim) -> None:
     share = _left_down(claim).where(lambda outage: outage.subject in claim.ledger.backup_vms)
-    _expect_vms(claim, "vms", Share([] if claim.passage.says("Down: ") else share.must, share.may))
+    _expect_vms(claim, "vms", Share([] if claim.passage.says("Down: ", "{what} still down") else share.must, share.may))
 
 
 @checks(IN_RESULTS, "{vms} back after {time} off as planned")

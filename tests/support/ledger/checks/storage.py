@@ -108,7 +108,7 @@ def _is_narrated_otherwise(ledger: Ledger, event: Event) -> bool:
     )
 
 
-@checks(IN_CAPTIONS, "Disk I/O paused for an assumed {time}.")
+@checks(IN_CAPTIONS, "Disk I/O paused for {time} (an assumed figure).")
 def paused_for_switch(claim: Claim) -> None:
     """The pause is that of the volumes' switch, however long their VMs were down for another reason."""
     switched = {(event.subject, event.span.start_us) for event in claim.memory.topic}
@@ -150,7 +150,7 @@ def is_resumed(claim: Claim) -> None:
     match_events(claim, claim.listed("who", "luns"), _of_steps(claim, "manual-resume"))
 
 
-@checks(IN_CAPTIONS, "{who} is now copied in the opposite direction")
+@checks(IN_CAPTIONS, "Replication of {who} now runs in the opposite direction")
 def is_reversed(claim: Claim) -> None:
     for event in match_events(claim, claim.listed("who", "vms"), _of_steps(claim, "replication-reversed")):
         expect(event.subject not in claim.ledger.states[event.index].replica.unreversed, "it has no replica")

@@ -92,7 +92,8 @@ def test_fresh_variants_without_a_witness_all_miss_a_target():
     found = recommended(*(built(Blueprint(*nodes)) for nodes in ((1, 1), (2, 2), (2, 1))))
 
     assert plain(found.deciding) == (
-        "No variant meets every target, but only 2+1 recovers from every failed component without an administrator."
+        "No variant meets every target; 2+1 is the only one that recovers from every failed component without an "
+        "administrator."
     )
     assert plain(found.price[0]) == "If a site is lost, an administrator restarts 6 VMs in about 62 min."
     assert found.price_request is None

@@ -67,7 +67,7 @@ def test_it_is_listed_and_left_out_of_every_bill():
     )
     bought = [{key for part in parts_of(design) for key in part.subjects} for design in project.designs]
     assert all(ids.isdisjoint({"p1", "p2", "link-lan"}) and "p3" in ids for ids in bought)
-    assert any("own equipment is not in the cost" in plain(note) for note in design_caveats(project.designs))
+    assert any("exclude what the client already owns" in plain(note) for note in design_caveats(project.designs))
 
 
 def test_array_that_the_product_cannot_use_is_named():

@@ -37,7 +37,7 @@ def test_a_failure_that_leaves_vms_down_also_counts_those_that_restarted():
 
     *_, failure = briefs(design, "fail site:site-p", "failover", "fail node:s1")
 
-    assert failure.startswith("Down: 5 VMs; 35 VMs back after an outage of up to ")
+    assert failure.startswith("5 VMs still down; 35 VMs back after an outage of up to ")
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_a_line_reports_a_vm_that_pauses_while_the_others_restart():
 
 
 def test_a_line_counts_as_down_only_the_vms_that_should_run():
-    assert briefs(variant("three-plus-two"), "fail site:site-p") == ["Down: 80 VMs; 40 VMs off as planned"]
+    assert briefs(variant("three-plus-two"), "fail site:site-p") == ["80 VMs still down; 40 VMs off as planned"]
 
 
 def test_a_failback_says_that_it_had_nothing_to_move():
@@ -136,7 +136,7 @@ def test_a_move_that_a_failure_cuts_short_leaves_the_outage_to_that_failure():
     move, failure = lines_of(design, played(design, "evacuate site-p", "fail link:link-lan+link:link-lan-b@120"))
 
     assert re.fullmatch(r"Moved \d+ VMs; \d+ VMs could not move; cut short after 2\smin", str(brief_text(design, move)))
-    assert (move.harm, str(brief_text(design, failure))) == (Harm.UNFINISHED, "Down: 10 VMs")
+    assert (move.harm, str(brief_text(design, failure))) == (Harm.UNFINISHED, "10 VMs still down")
 
 
 def test_a_repair_counts_the_saved_vms_among_those_that_are_back():

@@ -16,7 +16,7 @@ from tests.support.routes import between_sites
 @pytest.mark.parametrize(
     ("product", "san", "target", "time"),
     [
-        ("storage-replica", SanProtocol.ISCSI, "switch:switch-p-a", "an assumed 15 s"),
+        ("storage-replica", SanProtocol.ISCSI, "switch:switch-p-a", "15 s (an assumed figure)"),
         ("activecluster", SanProtocol.FC, "array:array-s", "30 s"),
     ],
 )

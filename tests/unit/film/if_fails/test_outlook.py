@@ -106,7 +106,7 @@ def test_a_failure_is_not_charged_with_the_changes_that_the_recovery_loses_anywa
     node, site, link, _ = cards_after(variant("two-plus-one"), "evacuate site-p", "fail link:link-lan+link:link-lan-b")
 
     assert node == ("Manual restart", "P1")  # Praha loses its vote, so quorum must be forced
-    assert site == ("Manual failover", "Kolín: changes are lost")
+    assert site == ("Manual failover", "Kolín: recent data is lost")
     assert "lost" not in link[1]
 
 
@@ -126,8 +126,8 @@ def test_a_copy_that_is_updated_before_it_takes_over_loses_nothing():
 
     node, site, *_ = cards_after(design, *(action.command for action in scenario.sequence))
 
-    assert node == ("Restarts at the other site", "S1")
-    assert site == ("Manual failover", "Secondary site: changes are lost")
+    assert node == ("VMs restart at other site", "S1")
+    assert site == ("Manual failover", "Secondary site: recent data is lost")
 
 
 @pytest.mark.slow

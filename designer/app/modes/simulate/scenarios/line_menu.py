@@ -44,7 +44,7 @@ class LineMenu(QMenu):
             self._add(msg("Start once the cluster has settled"), settled, is_checked=after_ms is None)
         if line.places.start:
             together = partial(self.start_chosen.emit, line, 0)
-            self._add(msg("Start with the one before"), together, is_checked=after_ms == 0)
+            self._add(msg("Start with the previous action"), together, is_checked=after_ms == 0)
             timed = partial(self._ask_start, line)
             self._add(msg("Start a time after the one before…"), timed, is_checked=bool(after_ms))
         self.addSeparator()

@@ -40,11 +40,11 @@ class LineRow(Struct, frozen=True):
         """Says when the line starts, unless it waits for the cluster to settle."""
         after_ms = self.action.after_ms
         if not after_ms:
-            return msg("With the one before") if after_ms == 0 and self.places.start else None
+            return msg("With the previous action") if after_ms == 0 and self.places.start else None
         time = duration_text(after_ms * US_PER_MS)
         if not self.places.start:
             return msg("{time} after the start", time=time)
-        return msg("{time} after the one before", time=time)
+        return msg("{time} after the previous action", time=time)
 
 
 def played_row(design: Design, line: ScenarioLine, action: Action) -> LineRow:
