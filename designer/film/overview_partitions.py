@@ -11,8 +11,11 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Mark, area, bounds_of, line
 from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SceneItem
 from designer.drawing.symbols.pill import label, label_height
+from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, NodeStatus, QuorumState
+from designer.infrastructure.two_clusters.clusters import each_cluster
 from designer.model.design import Design
+from designer.resilience.cluster.votes import Votes, count_votes
 
 _MARGIN = 6.0
 _RADIUS = 13.0
@@ -43,23 +46,32 @@ def partition_items(
 ) -> Iterator[SceneItem]:
     """Yield a region per partition and site, and their labels; none while regrouping or if all nodes up have quorum."""
     up = {node.id for node in state.nodes if node.condition is not NodeStatus.DOWN}
-    for quorum in state.quorums:
-        yield from _partition_items(design, quorum, up.intersection(dict(quorum.votes)), cards, lettering=lettering)
+    for cluster, quorum in zip(each_cluster(design), state.quorums, strict=True):
+        running = up.intersection(dict(quorum.votes))
+        is_whole = running <= set(quorum.active_members) and quorum.forced_by is None
+        if quorum.settled and not is_whole:
+            yield from side_items(design, _sides(cluster, state, quorum, running), cards, lettering)
 
 
-def _partition_items(
-    design: Design, quorum: QuorumState, running: set[str], cards: Mapping[str, Rect], *, lettering: Lettering
-) -> Iterator[SceneItem]:
-    if not quorum.settled or (running <= set(quorum.active_members) and quorum.forced_by is None):
-        return
+def _sides(cluster: Design, state: ClusterState, quorum: QuorumState, running: set[str]) -> list[VotingSide]:
+    """Count the votes of each partition. While none has quorum, the strongest counts the witness if it reaches it."""
+    strongest = None
+    if not quorum.active_members and quorum.witness_votes:
+        votes = Votes(quorum.votes, quorum.witness_votes, quorum.members)
+        strongest = count_votes(cluster, votes, down_of(state)).strongest
+
     sides = []
     for partition in quorum.partitions:
         has_quorum = not set(partition).isdisjoint(quorum.active_members)
-        own = sum(votes for node_id, votes in quorum.votes if node_id in partition)
-        held = quorum.votes_held if has_quorum else own
+        if has_quorum:
+            held = quorum.votes_held
+        elif strongest is not None and strongest.nodes == partition:
+            held = strongest.gathered
+        else:
+            held = sum(vote for node_id, vote in quorum.votes if node_id in partition)
         text = votes_text(held, quorum.total, has_quorum=has_quorum, is_forced=quorum.forced_by is not None)
         sides.append(VotingSide(frozenset(running.intersection(partition)), has_quorum, text))
-    yield from side_items(design, sides, cards, lettering)
+    return sides
 
 
 def side_items(

@@ -170,8 +170,9 @@ def test_without_a_star_present_asks_which_variant_is_recommended(preferences: P
     presenter.begin(DocumentOrder())
     assert presenter.slides is None
     menu = owner.findChild(QMenu)
-    QTest.keyClick(menu, Key.Key_Down)
-    QTest.keyClick(menu, Key.Key_Return)
+    assert menu.activeAction() is None, "the open tab is no recommendation"
+    for key in (Key.Key_Down, Key.Key_Down, Key.Key_Return):
+        QTest.keyClick(menu, key)
 
     assert controller.project.recommended == "large"
     assert presenter.slides is not None

@@ -85,8 +85,6 @@ class Presenter(WindowPart):
         for design in self._controller.project.planned_designs:
             action = menu.addAction(self._context.text(msg("Recommend {label}", label=design.label.replace("&", "&&"))))
             action.triggered.connect(partial(self._star, design.id, then))
-            if design.id == self._controller.planned_id:
-                menu.setActiveAction(action)
         menu.popup(self._window.mapToGlobal(self._window.rect().center()) - menu.rect().center())
 
     def _star(self, design_id: str, then: Callable[[], None]) -> None:

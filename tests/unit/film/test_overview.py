@@ -26,6 +26,7 @@ from tests.support.ledger.stories import sequence
 from tests.support.pictures import RULER, texts_in
 from tests.support.sample_projects import article
 from tests.support.sample_runs import sample_runs
+from tests.support.shipped import sample_project
 
 PROJECT = article()
 DESIGN = PROJECT.design("two-plus-one")
@@ -86,6 +87,14 @@ def test_status_clock_and_votes_follow_the_recovery(recovery, seconds, clock, ex
     scene = frame_at(recovery, seconds)
 
     assert (words(scene, "overview:clock")[1], status(scene), partitions(scene)) == (clock, expected, [votes])
+
+
+def test_a_side_without_quorum_still_counts_the_witness_that_it_reaches():
+    design = sample_project("quorum").design("two-plus-one-share")
+
+    scene = frame_at(filmed(design, sequence("fail site:site-p", "wait 600")), 300)
+
+    assert partitions(scene) == ["2 of 4 votes · no quorum"]
 
 
 def test_lan_cut_shows_both_partitions():

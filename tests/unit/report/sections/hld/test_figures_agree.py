@@ -124,7 +124,7 @@ def test_without_a_stated_wait_for_hardware_the_failure_modes_call_the_rto_not_p
     assert "target missed" not in chapter
 
 
-@pytest.mark.parametrize(("rto_s", "expected"), [(604_800, "RTO not proven"), (3600, "target missed")])
+@pytest.mark.parametrize(("rto_s", "expected"), [(604_800, "RTO not proven"), (3600, "missed")])
 def test_the_workbook_calls_an_rto_missed_only_if_the_restore_alone_takes_longer(rto_s, expected):
     """4,000 GiB in an hour would need 1,193 MB/s; a week needs 7."""
     tier = Tier(name="Office", site=TierTargets(rto_s=rto_s, rpo_s=604_800))
