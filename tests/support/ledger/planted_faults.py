@@ -179,7 +179,7 @@ PLANTED_FAULTS = {
         _FORCED_IN_VAIN, rules, "why_not_forced", _with_result(lambda _: _BOTH_SIDES), "Refused"
     ),
     "a harmless failure has another's outage": PlantedFault(
-        _HARMLESS_FAILURE, Counterfactuals, "is_down_without", _with_result(lambda _: False), "Down: "
+        _HARMLESS_FAILURE, Counterfactuals, "is_down_without", _with_result(lambda _: False), " still down"
     ),
     "a crash counts as a planned shutdown": PlantedFault(
         _CRASH_IN_SHUTDOWN,
