@@ -73,7 +73,7 @@ def _left_to_narrate(ledger: Ledger) -> dict[str, tuple[set[str], tuple[str, ...
         "a paused server": (readings.paused_nodes(end).keys() - dead, ("stays paused for maintenance",)),
         "a server outside the cluster": (nodes_outside(ledger, ledger.last), ("is out of the cluster.",)),
         "the loss of quorum": (stopped - dead, ("no quorum", "is out of the cluster.")),
-        "an unprotected volume": (set(readings.unreplicated(end)), ("unprotected",)),
+        "an unprotected volume": (set(readings.unreplicated(end)), ("no up-to-date copy",)),
         "a VM without a replica": (
             set(readings.without_replica(end)),
             ("no replica", "no current replica", "stays out of date"),
