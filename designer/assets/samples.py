@@ -126,8 +126,8 @@ LESSONS: tuple[Sample, ...] = (
         msg("Votes and a witness at a third site"),
         msg(
             "A cluster runs only while it has quorum: more than half of all votes. Here each of the three servers has "
-            "a vote, and so has the witness, a file share at a third site. The primary site, which holds two of the "
-            "four votes, is about to fail."
+            "a vote, and so has the witness, a file share at a third site. In this lesson the primary site fails, and "
+            "it holds two of the four votes."
         ),
         question=msg("Why can a healthy site fail to take over?"),
         lesson=Lesson(
@@ -182,9 +182,9 @@ LESSONS: tuple[Sample, ...] = (
         "small-survivor",
         msg("A small surviving server"),
         msg(
-            "Five VMs run on two servers at the primary site, and both servers are about to fail. The only server at "
-            "the secondary site, S1, has 16 GiB of memory. The VMs have static memory, so a VM starts only if S1 can "
-            "give it the full amount. Together they need 23 GiB."
+            "Five VMs run on two servers at the primary site, and in this lesson both servers fail. The only server "
+            "at the secondary site, S1, has 16 GiB of memory. The VMs have static memory, so a VM starts only if S1 "
+            "can give it the full amount. Together they need 23 GiB."
         ),
         question=msg("Can one small server run all the VMs?"),
         lesson=Lesson(
@@ -202,8 +202,8 @@ LESSONS: tuple[Sample, ...] = (
         msg("Storage Replica: 2+2"),
         msg(
             "Storage Replica, a part of Windows Server, copies each volume to the other site, but only the original "
-            "can be used. VM-01 is about to move to the secondary site while it runs. Its disk stays at the primary "
-            "site, so the VM will read and write across the link between the sites."
+            "can be used. In this lesson VM-01 moves to the secondary site while it runs. Its disk stays at the "
+            "primary site, so the VM will read and write across the link between the sites."
         ),
         question=msg("Does a VM's disk follow it to the other site?"),
         lesson=Lesson(
@@ -220,9 +220,8 @@ LESSONS: tuple[Sample, ...] = (
         "s2d-campus",
         msg("Storage Spaces Direct campus: 1+1 or 2+2"),
         msg(
-            "This cluster has no storage arrays. Storage Spaces Direct keeps the data on the drives of four "
-            "servers, which stand in two racks. Rack 1 is about to fail, with two of the servers and all their "
-            "drives."
+            "This cluster has no storage arrays. Storage Spaces Direct keeps the data on the drives of four servers, "
+            "which stand in two racks. In this lesson rack 1 fails, with two of the servers and all their drives."
         ),
         question=msg("How does the data survive the loss of a rack?"),
         lesson=Lesson(
