@@ -71,7 +71,8 @@ def failure_answer(
     others = worst.worse_in_part(counts_place=kind is FailureKind.NODE)
     if kind is FailureKind.LINK:
         others += _rated_worse(design, worst, told=(worst.gravest, *others))
-    return replace(answer, note=joined(answer.note, *(other_failure_note(design, other) for other in others)))
+    notes = (other_failure_note(design, other, worst.gravest) for other in others)
+    return replace(answer, note=joined(answer.note, *notes))
 
 
 def attack_answer(attack: Attack | None) -> OverviewAnswer:

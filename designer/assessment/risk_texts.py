@@ -44,7 +44,7 @@ def line_explanation(design: Design, failure: FailureClass, line: TierLine) -> M
         texts.insert(0, worst_event_sentence(event_name(design, line.effect)))
     if not line.is_left_out:
         others = line.worst.worse_in_part(counts_place=failure.parts == ((PartClass.SERVER,),))
-        texts += [sentence_of(other_failure_note(design, other)) for other in others]
+        texts += [sentence_of(other_failure_note(design, other, line.worst.gravest)) for other in others]
     return sentences(*texts)
 
 

@@ -28,14 +28,20 @@ def worst_event_sentence(name: Message) -> Message:
     return msg("The worst case is the loss of {event}.", event=name)
 
 
-def other_failure_note(design: Design, effect: Effect) -> Message:
-    """Give the result of a failure that is not the worst, in a clause that names it."""
+def other_failure_note(design: Design, effect: Effect, worst: Effect) -> Message:
+    """Give the result of a failure that is not the ``worst``, in a clause that names it."""
     recovery, event = effect.recovery, event_name(design, effect)
     is_node_elsewhere = effect.changes_site and single_kind(design, effect) is FailureKind.NODE
     has_outage_time = 0 < recovery.time_s < inf
     if has_outage_time and recovery.is_automatic:
         time = outage_cell(recovery)
-        if is_node_elsewhere:
+        if is_node_elsewhere and effect.longest_s <= worst.longest_s:  # a second, shorter time would only puzzle
+            move = SiteText(
+                msg("after losing {event}, the VMs change site", event=event),
+                msg("after losing {event}, the VMs change rack", event=event),
+            )
+            clause = worded_for(move, design)
+        elif is_node_elsewhere:
             restart = SiteText(
                 msg("after losing {event}, VMs restart at the other site in {time}", event=event, time=time),
                 msg("after losing {event}, VMs restart in the other rack in {time}", event=event, time=time),

@@ -66,7 +66,7 @@ def result_row(design: Design, row_id: RowId, of_all: WorstCase, tiers: tuple[st
     figures = replace(
         failure_figures(design, recovery, effect),
         tiers=tiers,
-        others=tuple(OtherFailure(other.recovery, other_failure_note(design, other)) for other in others),
+        others=tuple(OtherFailure(other.recovery, other_failure_note(design, other, effect)) for other in others),
         changes_site=any(failure.changes_site for failure in worst.effects),
         is_of_storage=row_id is RowId.SITE and is_array and recovery.time_s > 0,
         stopped_without_quorum=effect.interrupted_count if stops_without_quorum else 0,

@@ -135,7 +135,9 @@ class EnablerDraft:
         if old.policy is not new.policy:
             lines.append(msg("Default failover policy: {policy}", policy=name_of_choice(new.policy)))
         if nodes:
-            lines.append(msg_n("Install the service on {n} server", "Install the service on {n} servers", nodes))
+            lines.append(
+                msg_n("Install the Cluster Enabler on {n} server", "Install the Cluster Enabler on {n} servers", nodes)
+            )
         if groups:
             lines.append(msg_n("Configure {n} group", "Configure {n} groups", groups))
         return tuple(lines)

@@ -154,8 +154,8 @@ class StretchedSizing:
         fill = VOLUME_FILL_PERCENT
         if product.uses_csv:
             yield msg(
-                "VMs are assigned to CSVs by disk size. Each CSV is sized to be at most {fill}\u00a0% full after the "
-                "planned growth.",
+                "VMs are spread over the CSVs so that these fill evenly. Each CSV is sized to be at most "
+                "{fill}\u00a0% full after the planned growth.",
                 fill=fill,
             )
         else:

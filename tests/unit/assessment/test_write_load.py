@@ -64,7 +64,7 @@ def test_unmeasured_vms_add_the_assumption():
     rate = write_load(design.evolve(vms=(*with_vms(design, **_MEASURED).vms[:8], *design.vms[8:]))).whole
 
     assert rate.average_mib_s == pytest.approx(8 + 4 * _ONE_PERCENT)
-    assert "partly measured, otherwise assumed" in str(rate.text)
+    assert "partly measured, otherwise from an assumed change rate" in str(rate.text)
 
 
 @pytest.mark.parametrize(

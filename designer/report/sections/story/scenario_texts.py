@@ -23,7 +23,7 @@ from designer.model.scenario import ActionKind
 from designer.report.content import Cell, Tone
 from designer.report.ticked_scenarios import SimulatedScenario
 
-START, ACTION, DURATION = msg("Start (h:min)"), msg("Action"), msg("Duration")
+START, ACTION, DURATION = msg("Start (h:min)"), msg("Action"), msg("Cluster reacts for")
 OUTAGE, DATA_LOST = msg("Outage"), msg("Data lost")
 
 _TONES = {Harm.NONE: Tone.PLAIN, Harm.UNFINISHED: Tone.CAUTION, Harm.INTERRUPTED: Tone.CAUTION, Harm.DOWN: Tone.BAD}

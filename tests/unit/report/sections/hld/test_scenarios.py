@@ -58,7 +58,12 @@ def rows_of(project: Project) -> list[list[str]]:
     (table,) = (block for block in walk((chapter_of(project),)) if isinstance(block, Table | Facts))
     if isinstance(table, Facts):  # a single action, without the values that are only a dash
         values = dict(batched(texts_of(table)[1:], 2, strict=True))
-        return [[values.get(title, "–") for title in ("Start (h:min)", "Action", "Duration", "Outage", "Data lost")]]
+        return [
+            [
+                values.get(title, "–")
+                for title in ("Start (h:min)", "Action", "Cluster reacts for", "Outage", "Data lost")
+            ]
+        ]
     cells = texts_of(table)[6:-1]
     return [cells[start : start + 5] for start in range(0, len(cells), 5)]
 
