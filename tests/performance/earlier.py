@@ -11,8 +11,8 @@ import tarfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-RELEASE = "740d82e9"
-"""Release 1.0.0."""
+RELEASE = "4c2e72f9"
+"""Release 2.0.0."""
 
 
 def unpack(commit, folder):

@@ -1,4 +1,4 @@
-"""Time all that a user waits for, beside release 1.0.0: ``python -m tests.performance.waits [PART ...]``.
+"""Time all that a user waits for, beside release 2.0.0: ``python -m tests.performance.waits [PART ...]``.
 
 The parts are the window, the commands and Python, each with 120 and with 1,000 VMs, and the growth from 100 to 1,000
 VMs. The benchmark exits with 1 if an aim is missed. It needs Linux, an idle machine and a clone with its history.
@@ -27,15 +27,8 @@ NO_SLOWER = 1.2
 """Two runs of the same code differ by up to this factor."""
 NOTICEABLE_S = 0.1
 """A wait below this meets its aim whatever its ratio, since the clock of a worker ticks every hundredth of a second."""
-HALVED = (
-    "sweep up to 2+1",
-    "animate 100 actions",
-    "simulate Site outage",
-    "animate a site's loss, HTML",
-    "import, Propose",
-)
-AIMS = {"report, PDF": 0.75} | dict.fromkeys(HALVED, 0.5)
-"""The commands that must be faster than the release with 1,000 VMs."""
+AIMS = dict.fromkeys(("Propose, its first variant", "Compare, its overview", "If this fails now"), 0.5)
+"""The waits that must be shorter than in the release with 1,000 VMs."""
 MOST_GROWTH = 11
 _WITH_PEAK = """
 import sys

@@ -2,7 +2,7 @@
 
 A figure is the processor time of the window and its workers, from the user's action until its result is there. A stall
 is the longest time in which the window does not respond. This script runs whichever program is on the path, so it uses
-only what release 1.0.0 has too. It reads ``/proc``.
+only what release 2.0.0 has too. It reads ``/proc``.
 """
 
 import json
