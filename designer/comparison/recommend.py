@@ -170,16 +170,6 @@ def recommendation_of(variants: Sequence[Assessment]) -> Recommendation | None:
     )
 
 
-def first_place_of(variants: Sequence[Assessment]) -> Recommendation | None:
-    """Return the opening of the recommendation: which variant is first, why, and the open questions.
-
-    That needs the annual downtime only for a target. The rest says what a dearer variant would buy and which
-    risks remain, and takes much longer.
-    """
-    as_stated = _ranked_with_vms(variants)
-    return _first_place(on_common_targets(as_stated), as_stated) if as_stated else None
-
-
 def with_unlisted_saving(project: Project, recommendation: Recommendation | None) -> Recommendation | None:
     """Add to the deciding reason, wherever that is shown, the cheaper variant that the firm's price list kept out."""
     if recommendation is None:
@@ -208,10 +198,15 @@ def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice
     return ArchitectsChoice(
         design=chosen.design.id,
         reason=project.recommendation_reason,
-        paragraph=sentences(status_sentence(chosen), *_trade_offs(chosen)),
+        paragraph=choice_paragraph(chosen),
         better=() if chosen.idle_count > first.idle_count else wording.advantages(chosen, first),
         worse=wording.advantages(first, chosen),
     )
+
+
+def choice_paragraph(chosen: Assessment) -> Message:
+    """Say how the architect's choice stands with the targets, and what the client accepts with it."""
+    return sentences(status_sentence(chosen), *_trade_offs(chosen))
 
 
 def _ranked_with_vms(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:

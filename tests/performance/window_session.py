@@ -121,7 +121,7 @@ class Waiter(QTimer):
 
     def _compare_and_document(self):
         controller, pages = self._workspace.controller, self._pages
-        yield from self._wait("Compare", lambda: controller.set_mode(Mode.COMPARE), lambda: not pages.compare.is_stale)
+        yield from self._compare()
         yield from self._wait("a failure in all variants", pages.compare.play_deciding)
         pages.compare.player.stop()
         controller.run(RecommendDesign(controller.design_id))
@@ -134,6 +134,19 @@ class Waiter(QTimer):
         yield from self._wait("Export's checklist", lambda: self._trigger("file.export"), _has_checklist)
         yield from self._wait("Export", _confirm_export)
         assert list(Path().rglob("*.pdf")), "Export has written no document"
+
+    def _compare(self):
+        """Note when the overview has its whole table and its recommendation, and when the other tabs are done too."""
+        began_s = processor_s()
+        self._workspace.controller.set_mode(Mode.COMPARE)
+        page = self._pages.compare
+        while page._ranking is None:
+            yield
+        self._figures["Compare, its overview"] = processor_s() - began_s
+        while page.is_stale:
+            yield
+        self._figures["Compare"] = processor_s() - began_s
+        yield from self._rest()
 
     def _simulate(self):
         controller = self._workspace.controller

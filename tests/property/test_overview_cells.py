@@ -13,7 +13,7 @@ from designer.assessment.conclusion import has_unsupported_nodes, misses_no_targ
 from designer.assessment.fit import fit_of
 from designer.assessment.outcome_words import Judgement
 from designer.base.errors import DesignerError
-from designer.comparison.compare import rank_early
+from designer.comparison.compare import rank
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.summary.key_rows import key_rows
 from designer.editing.commands.reshape import AddVariant
@@ -52,7 +52,7 @@ def seeded_project(seed):
 def test_no_cell_is_empty_and_no_variant_both_meets_and_misses_its_targets(seed):
     project = seeded_project(seed)
     variants = [assess(design, project) for design in project.designs]
-    rows = key_rows(rank_early(project, variants))
+    rows = key_rows(rank(project, variants))
 
     of_two_sites = {"site-then-node", "site-switch"} if project.designs[0].is_single_site else set()
     assert {row.topic.value for row in rows} >= IN_EVERY_PROJECT - of_two_sites

@@ -9,7 +9,7 @@ from copy import replace
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
-from designer.comparison.compare import Ranking, rank, rank_early, tabulate, with_improvements
+from designer.comparison.compare import Ranking, rank, tabulate, with_improvements
 from designer.comparison.overview import overview_of
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import recommendation_of
@@ -49,24 +49,28 @@ def for_availability_target(variant: Assessment) -> None:
     _ = variant.downtime, variant.stated_targets
 
 
-def early_ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
-    """Find the first place, and compute what the overview then reads, so that the GUI thread need not."""
-    ranking = rank_early(project, variants)
+def for_recommendation(variant: Assessment) -> None:
+    """Compute what the card says about the variant if it ranks first, apart from its risks."""
+    if can_be_ranked(variant):
+        recommendation_of((variant,))
+
+
+def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
+    """Rank the variants, and compute what the overview then reads, so that the GUI thread need not."""
+    ranking = rank(project, variants)
     key_rows(ranking)
     return ranking
 
 
-def for_overview(first_id: str | None, variant: Assessment) -> None:
-    """Compute the variant's annual downtime, which the steps down and up weigh, and for ``first_id`` its risks."""
-    _ = variant.downtime
+def for_risks(first_id: str | None, variant: Assessment) -> None:
+    """Compute the risks of the variant that ranks first. That evaluates many combinations of failures."""
     if variant.design.id == first_id:
-        _for_first_place(variant)
+        _ = variant.risks
 
 
-def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
-    """Rank the variants, and compute what the overview and the card read, so that the GUI thread need not."""
-    ranking = rank(project, variants)
-    key_rows(ranking)
+def ranking_with_risks(project: Project, variants: Sequence[Assessment]) -> Ranking:
+    """Return :func:`ranking_of`, with the risks that the card lists."""
+    ranking = ranking_of(project, variants)
     if ranking.recommendation is not None:
         _ = ranking.recommendation.risks
     return ranking
@@ -93,11 +97,5 @@ def for_details(variant: Assessment) -> None:
     Doing so now is cheap, because the verdicts are still at hand.
     """
     overview_of(tabulate((variant,)))
-    _for_first_place(variant)
     if can_be_ranked(variant):
-        _ = variant.targets
-
-
-def _for_first_place(variant: Assessment) -> None:
-    if can_be_ranked(variant):
-        _ = recommendation_of((variant,)), variant.risks
+        _ = variant.risks, variant.targets

@@ -99,7 +99,7 @@ class ComparePage(QWidget):
         self._comparer = Comparer(context.tasks, self, context.wording)
         self._comparer.shortlisted.connect(self._on_shortlisted)
         self._comparer.rows_known.connect(self.overview.show_rows)
-        self._comparer.first_known.connect(self._on_first_known)
+        self._comparer.ranked_without_risks.connect(partial(self._on_ranked, has_risks=False))
         self._comparer.ranked.connect(self._on_ranked)
         self._comparer.improvements_found.connect(self.card.show_comparison)
         self._comparer.finished.connect(self._on_result)
@@ -336,16 +336,11 @@ class ComparePage(QWidget):
             self._set_chosen(design_ids)
             self._show_columns()
 
-    def _on_first_known(self, ranking: Ranking) -> None:
-        self.overview.show_comparison(ranking)
-        self.card.setEnabled(True)
-        self.card.show_early(ranking)
-
-    def _on_ranked(self, ranking: Ranking) -> None:
+    def _on_ranked(self, ranking: Ranking, *, has_risks: bool = True) -> None:
         self._ranking = ranking
         self.overview.show_comparison(ranking)
         self.card.setEnabled(True)
-        self.card.show_comparison(ranking)
+        self.card.show_comparison(ranking, has_risks=has_risks)
         if self.shows_film and self.player.played is None:  # it has waited for the ranking
             self.play_deciding()
 
@@ -360,7 +355,9 @@ class ComparePage(QWidget):
             if self._ranking is None:
                 self.overview.abandon()
                 self._close_film()
-                self.card.abandon(reason)
+                self.card.clear(reason)
+            else:
+                self.card.abandon_risks(reason)
             if self._comparison is None:
                 title = msg("Not compared") if outcome.is_cancelled else msg("Nothing to compare")
                 self.waiting.set_text(self._context, title, reason)

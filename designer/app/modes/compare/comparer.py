@@ -45,10 +45,10 @@ class Comparer(QObject):
     """Carries the ids of the variants that get a column, first of all, if there is no room for every one."""
     rows_known = Signal(object)
     """Carries the rows of the overview as they stand before the annual downtime."""
-    first_known = Signal(object)
-    """Carries the early :class:`Ranking`, with the opening of the recommendation."""
+    ranked_without_risks = Signal(object)
+    """Carries the :class:`Ranking`, which completes the overview, if the risks of its first place are yet to come."""
     ranked = Signal(object)
-    """Carries the :class:`Ranking`, which completes the overview and the recommendation."""
+    """Carries the :class:`Ranking` with these risks."""
     finished = Signal(object)
     """Carries the :class:`JobOutcome` with the :class:`Overview` for the other tabs, or with why there is none."""
     improvements_found = Signal(object)
@@ -104,14 +104,15 @@ class Comparer(QObject):
             yield from self._show_failures(designs, due, workers)
             if has_availability_target(self._assessed(designs)):  # only then does the ranking need the downtime
                 yield from self._prepare(designs, compare_job.for_availability_target, 0.2, workers)
-            (early,) = yield [partial(compare_job.early_ranking_of, project, self._assessed(designs))], False
-            self.first_known.emit(early)
-            first_id = early.recommendation and early.recommendation.design
-            yield from self._prepare(designs, partial(compare_job.for_overview, first_id), 0.5, workers)
-        (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
+            yield from self._prepare(designs, compare_job.for_recommendation, 0.3, workers)
+            (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
+            self.ranked_without_risks.emit(ranking)
+            first_id = ranking.recommendation and ranking.recommendation.design
+            yield from self._prepare(designs, partial(compare_job.for_risks, first_id), 0.4, workers)
+        (ranking,) = yield [partial(compare_job.ranking_with_risks, project, self._assessed(designs))], False
         self.ranked.emit(ranking)
         if due:
-            yield from self._prepare(due, compare_job.for_details, 0.8, workers)
+            yield from self._prepare(due, compare_job.for_details, 0.6, workers)
         self._tasks.end_further_workers()
         ranking = replace(ranking, assessments=self._assessed(designs))
         (overview,) = yield [lambda: overview_of(in_detail(ranking))], False

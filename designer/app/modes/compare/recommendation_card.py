@@ -29,11 +29,12 @@ from designer.app.widgets.parts import (
     push_button,
     section_head,
 )
+from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_in
 from designer.comparison.assumptions import assumptions_of, other_questions
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.questions.question import QUESTIONS_TITLE, OpenQuestion
-from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, nothing_ranked_text
+from designer.comparison.recommend import Recommendation, choice_paragraph, nothing_ranked_text, overruling_choice
 from designer.comparison.summary.key_rows import cost_reference
 from designer.comparison.summary.quotes import backup_advice
 from designer.comparison.unmarked_services import UnmarkedService, unmarked_services
@@ -64,8 +65,8 @@ class RecommendationCard(QWidget):
         self._context = context
         self._comparison: Comparison | Ranking | None = None
         self._recommendation: Recommendation | None = None
-        self._missing_note: Message | None = None
-        """Stands below the opening of the recommendation while the rest is missing."""
+        self._risks_note: Message | None = None
+        """Stands in place of the risks while they are missing."""
         self._label = ""
         self._expanded = context.settings.expanded["recommendation"]
         head = section_head(context, msg("Our advice"))
@@ -81,15 +82,10 @@ class RecommendationCard(QWidget):
         parts = (heading, grows(self._scroll), column(self.reason, margins=right_margin))
         self.setLayout(column(*parts, margins=(16, 2 * UNIT, 0, 2 * UNIT), spacing=UNIT))
 
-    def show_early(self, ranking: Ranking) -> None:
-        """Show the opening of the recommendation. The rest is added below it later, so that nothing moves."""
-        self._comparison = ranking
-        self._missing_note = msg_in("comparison", "computing…")
-        self.refresh()
-
-    def show_comparison(self, comparison: Comparison | Ranking) -> None:
+    def show_comparison(self, comparison: Comparison | Ranking, *, has_risks: bool = True) -> None:
+        """Show the recommendation. Its risks take long, so they are read only if they have been computed."""
         self._comparison = comparison
-        self._missing_note = None
+        self._risks_note = None if has_risks else msg_in("comparison", "computing…")
         self.refresh()
 
     def refresh(self) -> None:
@@ -105,23 +101,18 @@ class RecommendationCard(QWidget):
             self._label = self._label_of(recommendation.design)
             self._show_name(self._label)
             self._show_opening(comparison, recommendation)
-            if self._missing_note is None:
-                self._show_rest(comparison, recommendation)
-            else:
-                self._add(self._missing_note, Role.DIM)
+            self._show_rest(comparison, recommendation)
         self._texts.addStretch(1)
 
-    def abandon(self, reason: Message) -> None:
-        """Say why the comparison ends here. The opening of its recommendation stays, if it is shown."""
-        if self._missing_note is None:
-            self.clear(reason)
-        else:
-            self._missing_note = reason
+    def abandon_risks(self, reason: Message) -> None:
+        """Say why the risks will not come, if they are still missing."""
+        if self._risks_note is not None:
+            self._risks_note = reason
             self.refresh()
 
     def clear(self, reason: Message) -> None:
         """Say why there is no recommendation, until the next comparison arrives."""
-        self._comparison = self._recommendation = self._missing_note = None
+        self._comparison = self._recommendation = self._risks_note = None
         self._show_name("")
         clear(self._texts)
         self._add(reason, Role.DIM)
@@ -204,11 +195,13 @@ class RecommendationCard(QWidget):
     def _show_rest(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
         project = self._controller.project
         self._texts.addSpacing(UNIT)
-        details = RecommendationDetails(self._context, project, recommendation, self._expanded)
+        details = RecommendationDetails(
+            self._context, project, recommendation, self._expanded, risks_note=self._risks_note
+        )
         details.play_requested.connect(self.play_requested)
         self._add_widget(details)
-        if choice := architects_choice(project, comparison):
-            self._show_choice(choice)
+        if chosen := overruling_choice(project, comparison):
+            self._show_choice(chosen)
 
     def _show_questions(self, first_id: str, questions: Sequence[OpenQuestion]) -> None:
         if questions:
@@ -219,11 +212,11 @@ class RecommendationCard(QWidget):
             card.price_asked.connect(self.prices_asked)
             self._add_widget(card)
 
-    def _show_choice(self, choice: ArchitectsChoice) -> None:
+    def _show_choice(self, chosen: Assessment) -> None:
         self._add_head(msg("The architect's choice"))
-        name = plain_label(self._context, self._label_of(choice.design), points=12.0, face=Face.SEMIBOLD, wrap=True)
+        name = plain_label(self._context, chosen.design.label, points=12.0, face=Face.SEMIBOLD, wrap=True)
         self._add_widget(name)
-        self._add(choice.paragraph, Role.DIM)
+        self._add(choice_paragraph(chosen), Role.DIM)
 
     def _add_box(self, title: Message, sentence: Message, button: QWidget) -> None:
         """Add a dashed box."""

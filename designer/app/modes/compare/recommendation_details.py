@@ -27,13 +27,22 @@ _Topic = tuple[Message | str, Message]
 
 
 class RecommendationDetails(QWidget):
-    """``expanded`` remembers the open folds, so that they stay open when the variants are ranked again."""
+    """``expanded`` remembers the open folds, so that they stay open when the variants are ranked again.
+
+    A ``risks_note`` stands in place of the risks, which are then not read, because that would compute them.
+    """
 
     play_requested = Signal(str, str)
     """The design id and the event to simulate."""
 
     def __init__(
-        self, context: AppContext, project: Project, recommendation: Recommendation, expanded: dict[str, bool]
+        self,
+        context: AppContext,
+        project: Project,
+        recommendation: Recommendation,
+        expanded: dict[str, bool],
+        *,
+        risks_note: Message | None = None,
     ) -> None:
         super().__init__()
         self._context = context
@@ -49,7 +58,10 @@ class RecommendationDetails(QWidget):
             self._add_fold("steps", msg("Cheaper and more expensive variants"), partial(self._fill_topics, neighbours))
         if recommendation.depends_on is not None:
             self._add_fold("conditions", msg("Conditions"), partial(self._fill_text, recommendation.depends_on))
-        if recommendation.risks:
+        if risks_note is not None:
+            title = msg("Risks that remain ({count})", count="…")
+            self._add_fold("missingRisks", title, partial(self._fill_text, risks_note))
+        elif recommendation.risks:
             title = msg("Risks that remain ({count})", count=len(recommendation.risks))
             self._add_fold("risks", title, self._fill_risks)
         if considered := considered_rows(project, context.wording):

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QToolButton
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.runtime.background import TaskRunner
+from designer.assessment.assess import Assessment
 from designer.assessment.downtime import downtime_of
 from designer.assessment.requirement_table.row import RowId
 from designer.comparison.ranking.measures import OverviewTopic
@@ -137,21 +138,47 @@ def test_the_recommendation_precedes_the_downtime_which_then_moves_nothing(page,
     run_until_recommended(page, held)
     rows, texts = places(page), card_places(page)
     assert (saying(page, "computing…"), downtime_of.cache_info().misses) == ([], 0)
-    del texts["computing…"]
 
     held.run(100)
 
     assert places(page) == rows
     assert {text: card_places(page)[text] for text in texts} == texts
-    assert page.card.findChild(QToolButton, "risks") is not None
+
+
+def test_the_architects_choice_does_not_wait_for_the_downtime(page, held, controller):
+    controller.run(RecommendDesign("two-plus-two"))
+    downtime_of.cache_clear()
+    run_until_recommended(page, held)
+
+    assert page.card.name.text() != controller.project.design("two-plus-two").label
+    assert controller.project.design("two-plus-two").label in page.card.texts()
+    assert downtime_of.cache_info().misses == 0
+
+
+def test_the_risks_follow_into_their_open_fold_and_the_chosen_cell_stays(page, held, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.delattr(Assessment, "risks")
+        run_until_recommended(page, held)
+        page.card.findChild(QToolButton, "missingRisks").click()
+    table = page.overview.table
+    table.setCurrentIndex(table.model().index(3, 2))
+    assert (table.isEnabled(), page.card.isEnabled(), "computing…" in page.card.texts()) == (True, True, True)
+
+    held.run(100)
+
+    assert page.card.findChild(QToolButton, "risks").isChecked()
+    assert "computing…" not in page.card.texts()
+    assert table.currentIndex() == table.model().index(3, 2)
 
 
 def test_cancelling_keeps_the_first_place(page, held, tasks):
     run_until_recommended(page, held)
+    page.card.findChild(QToolButton, "missingRisks").click()
     tasks.cancel_shown()
 
     assert (bool(page.card.name.text()), saying(page, "Not compared")) == (True, [])
     assert "computing…" not in page.card.texts()
+    assert "The task was cancelled." in page.card.texts()
 
 
 def test_a_star_does_not_restart_the_comparison(page, held, controller):

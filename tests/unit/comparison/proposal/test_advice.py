@@ -6,7 +6,7 @@ from functools import cache
 import pytest
 
 from designer.assessment.assess import assess
-from designer.comparison.compare import rank_early
+from designer.comparison.compare import rank
 from designer.comparison.proposal.considered_texts import considered_rows
 from designer.comparison.proposal.propose import proposal_command, propose
 from designer.editing.requirements.commands import SetFact
@@ -61,7 +61,7 @@ def proposed(project):
 
 
 def advice(project):
-    return rank_early(project, [assess(design, project) for design in project.designs]).recommendation
+    return rank(project, [assess(design, project) for design in project.designs]).recommendation
 
 
 def winner(project):
