@@ -1,10 +1,20 @@
-"""The command lines that the benchmark ``waits`` times. They run in a folder with ``project.geocluster``."""
+"""The command lines that the benchmark ``waits`` times.
+
+They run in a folder with ``inventory.csv``, its ``project.geocluster``, the projects of ``FURTHER_PROJECTS``,
+and those that ``today_projects.py`` writes.
+"""
 
 import shlex
 
 _SITE_LOSS = "--fail site:site-p"
 _ROUND = ("drain p1", "resume p1", "fail node:p2", "repair node:p2", "failback")
 _HUNDRED_ACTIONS = shlex.join(word for action in _ROUND * 20 for word in ("--do", action))
+
+FURTHER_PROJECTS = {
+    "backup.geocluster": "update project.geocluster --backup days=14 --backup immutable-days=14",
+    "replica.geocluster": "import inventory.csv --storage hyper-v-replica --nodes {nodes}",
+}
+"""The command line that writes each project, without its output file."""
 
 COMMANDS = {
     "import": "import inventory.csv -o imported.geocluster",
@@ -33,6 +43,15 @@ COMMANDS = {
     "report, Word": "report project.geocluster -o document.docx",
     "report, Excel": "report project.geocluster -o tables.xlsx",
     "report, slides": "report project.geocluster -o slides.pptx",
+    "report, the review of Today": "report today.geocluster -o review.pdf",
+    "report, Today's improvement": "report improved.geocluster -o improvement.pdf",
     "runbook": "runbook project.geocluster -o runbook.md",
     "export": "export project.geocluster -o handover",
 }
+
+NEW_COMMANDS = {
+    "simulate ransomware and a restore": "simulate backup.geocluster --do 'fail ransomware' --do 'restore all'",
+    "simulate a test failover": "simulate replica.geocluster --do test-failover --do end-test",
+    "simulate a drain on a slow link": "simulate project.geocluster --do 'fail link:link-lan~loss=1' --do 'drain s1'",
+}
+"""What the earlier release cannot do, so these have no ratio."""

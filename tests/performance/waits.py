@@ -18,7 +18,7 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from tests.performance.command_lines import COMMANDS
+from tests.performance.command_lines import COMMANDS, FURTHER_PROJECTS, NEW_COMMANDS
 from tests.performance.earlier import RELEASE, ROOT, unpack
 
 NODES = {120: "2+2,3+3", 1000: "10+10,14+14"}
@@ -93,11 +93,16 @@ def time_command(name, tree, inputs):
     return {name: run_command(tree, COMMANDS[name], inputs).seconds}
 
 
-def time_session(script, tree, inputs):
-    process = run_python(tree, [str(Path(__file__).with_name(script)), "project.geocluster"], inputs)
+def run_script(tree, script, project, inputs):
+    """Run a script of this folder on a project, and return what it prints."""
+    process = run_python(tree, [str(Path(__file__).with_name(script)), str(project)], inputs)
     if process.returncode:
         sys.exit(f"{script} ended with {process.returncode}: {process.stderr}")
-    return json.loads(process.stdout)
+    return process.stdout
+
+
+def time_session(script, tree, inputs):
+    return json.loads(run_script(tree, script, "project.geocluster", inputs))
 
 
 class Benchmark:
@@ -115,26 +120,29 @@ class Benchmark:
         self._compare(partial(time_session, "python_session.py"))
 
     def commands(self):
-        for name in self._command_names():
+        for name in self._selected(COMMANDS):
             self._compare(partial(time_command, name))
+        for name in self._selected(NEW_COMMANDS):
+            costs = (run_command(ROOT, NEW_COMMANDS[name], self._inputs(*size)) for size in NODES.items())
+            self._show(name, "".join(f"{'–':>8}{cost.seconds:7.2f}{'–':>6}" for cost in costs), is_met=True)
 
     def growth(self):
         """Set 1,000 VMs against 100 on the same nodes. What a command needs for two VMs counts as its start."""
-        for name in self._command_names():
-            costs = self._costs_by_size(name)
+        for name, line in self._selected(COMMANDS | NEW_COMMANDS).items():
+            costs = self._costs_by_size(line)
             if max(growth_of(*costs)) > MOST_GROWTH:
-                costs = map(min, costs, self._costs_by_size(name), self._costs_by_size(name), strict=True)
+                costs = map(min, costs, self._costs_by_size(line), self._costs_by_size(line), strict=True)
             time, memory = growth_of(*costs)
             self._show(name, f"time ×{time:4.1f}   memory ×{memory:4.1f}", is_met=max(time, memory) <= MOST_GROWTH)
 
-    def _costs_by_size(self, name):
-        return [run_command(ROOT, COMMANDS[name], self._inputs(count, NODES[1000])) for count in (2, 100, 1000)]
+    def _costs_by_size(self, line):
+        return [run_command(ROOT, line, self._inputs(count, NODES[1000])) for count in (2, 100, 1000)]
 
-    def _command_names(self):
-        return [name for name in COMMANDS if any(word in name for word in self._options.only)]
+    def _selected(self, commands):
+        return {name: line for name, line in commands.items() if any(word in name for word in self._options.only)}
 
     def _inputs(self, count, nodes):
-        """Return a folder with an inventory and its project. The earlier program writes that, so both can open it."""
+        """Return a folder with an inventory and its projects. The earlier program writes them, for both to open."""
         folder = self._folder / f"{count} on {nodes}"
         if not folder.exists():
             folder.mkdir()
@@ -142,6 +150,9 @@ class Benchmark:
             project = shlex.quote(str(folder / "project.geocluster"))
             storage = f"--storage {self._options.storage}" if self._options.storage else ""
             run_command(self._earlier, f"import inventory.csv -o {project} --nodes {nodes} {storage}", folder)
+            for name, line in FURTHER_PROJECTS.items():
+                run_command(self._earlier, f"{line.format(nodes=nodes)} -o {shlex.quote(str(folder / name))}", folder)
+            run_script(self._earlier, "today_projects.py", folder / "project.geocluster", folder)
         return folder
 
     def _compare(self, measure):

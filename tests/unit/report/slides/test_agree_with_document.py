@@ -135,7 +135,7 @@ def test_each_title_opens_its_chapter_of_the_document(name):
 
 @pytest.mark.slow
 def test_the_risk_slide_says_once_that_the_other_tiers_are_not_spared():
-    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("The Test VMs have only a backup, so") == 1
+    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("The Test VMs have only a backup") == 1
     assert "fare worse" not in body(slides_of("three-variants")[SlideTopic.RISKS])
 
 
