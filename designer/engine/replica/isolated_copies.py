@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from designer.base.grouping import group_by
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.queries import has_storage
-from designer.engine.kernel.state import CopyCondition, IsolatedCopy, NodeStatus, Phase
+from designer.engine.kernel.state import ClusterState, CopyCondition, IsolatedCopy, NodeStatus, Phase
 from designer.engine.narration import isolated_copies as narration
 from designer.engine.narration.isolated_copies import CopyLoss
 from designer.engine.replica.joined import JoinedRun, Side, Story
@@ -29,12 +29,14 @@ class FailoverTest:
         self._boots: dict[str, Story] = {}
         """The story of each copy that does not run yet."""
         self._began_us = 0
+        self._checked: ClusterState | None = None
+        """The state of their cluster in which the copies were last found able to run."""
 
     def start(self) -> None:
         """Begin the test. The rules have made sure that at least one copy can start."""
         run, situation = self._run, ReplicaSituation.of(self._run)
         sender, starts = situation.tested_side, situation.test_starts
-        self._began_us = run.now_us
+        self._began_us, self._checked = run.now_us, None
 
         copies = dict.fromkeys(situation.tested_ids)
         for start in starts:
@@ -62,10 +64,16 @@ class FailoverTest:
     def follow(self) -> None:
         """Turn off the copies that have lost their node, their disks or their memory."""
         run = self._run
-        copies = [copy for copy in run.replication.test_copies if copy.condition is not CopyCondition.OFF]
-        if not copies:
+        node_id = next((copy.node for copy in run.replication.test_copies if copy.node), None)
+        if node_id is None:
             return
-        losses = _losses(run.side_of(copies[0].node), copies)
+        side = run.side_of(node_id)
+        if side.state is self._checked:  # a copy that boots changes nothing in its cluster
+            return
+        self._checked = side.state
+
+        copies = [copy for copy in run.replication.test_copies if copy.condition is not CopyCondition.OFF]
+        losses = _losses(side, copies)
         for loss, lost in group_by(losses, losses.__getitem__).items():
             vm_ids = [copy.vm for copy in lost]
             run.cancel({self._boots.pop(vm_id) for vm_id in vm_ids if vm_id in self._boots})
