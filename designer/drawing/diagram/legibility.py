@@ -6,10 +6,12 @@ text of 0 means full detail.
 """
 
 from collections.abc import Callable
+from functools import cache
 from math import ceil
 
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import USUAL_SIZE
+from designer.drawing.graphics.scene import Scene
 
 SCREEN_TEXT = 11.0
 """Smallest text on a screen, in pixels."""
@@ -41,6 +43,21 @@ def least_text_in(
     while (needed := least_text_at(fitting_scale(bounds_at(least), width, height), readable)) > least:
         least = needed
     return least
+
+
+def legible_scene(
+    compose_with: Callable[[float], Scene], width: float, height: float, readable: float = SCREEN_TEXT
+) -> Scene:
+    """Return a picture in the simple form, with text that is legible when the picture is fitted into this room.
+
+    ``compose_with`` composes it with a least text, and is called once for each size that is tried.
+    """
+    composed = cache(compose_with)
+
+    def scene_at(least_text: float) -> Scene:
+        return composed(max(least_text, SIMPLE_TEXT))
+
+    return scene_at(least_text_in(lambda least: scene_at(least).bounds, width, height, readable))
 
 
 def fitting_scale(box: Rect, width: float, height: float) -> float:

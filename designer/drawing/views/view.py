@@ -6,7 +6,7 @@ from functools import partial
 
 from designer.base.texts import Translator
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions, compose
-from designer.drawing.diagram.legibility import SIMPLE_TEXT, least_text_in
+from designer.drawing.diagram.legibility import legible_scene
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, ordered
@@ -80,8 +80,4 @@ def exported_view(design: Design, view: View, ruler: TextRuler, translator: Tran
 
 def for_slide(draw: Callable[[PictureOptions], Scene]) -> Scene:
     """Compose an overview in the simple form, with text that is legible when the picture fills a slide."""
-
-    def scene_at(least_text: float) -> Scene:
-        return draw(PictureOptions(least_text=max(least_text, SIMPLE_TEXT)))
-
-    return scene_at(least_text_in(lambda least: scene_at(least).bounds, *_SLIDE))
+    return legible_scene(lambda least_text: draw(PictureOptions(least_text=least_text)), *_SLIDE)

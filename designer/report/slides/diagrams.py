@@ -5,7 +5,7 @@ from copy import replace
 from functools import partial
 
 from designer.base.texts import msg, sentences, with_full_stop, with_label
-from designer.drawing.diagram.legibility import least_text_in
+from designer.drawing.diagram.legibility import legible_scene
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.graphics.whole_names import with_shrunk_names, with_whole_names
@@ -85,9 +85,8 @@ def _subtitle(facts: Sequence[Text], typesetter: SlideTypesetter) -> SlideTextBo
 
 
 def _diagram(variant: AnalysedDesign, room: Rect, typesetter: SlideTypesetter) -> SlidePicture:
-    draw = partial(variant.diagram, notes=False)
-    least = least_text_in(lambda size: draw(size).bounds, room.width, room.height, READABLE_TEXT)
-    scene = with_whole_names(draw(least), typesetter.ruler, _LEAST_NAME / READABLE_TEXT)
+    scene = legible_scene(partial(variant.diagram, notes=False), room.width, room.height, READABLE_TEXT)
+    scene = with_whole_names(scene, typesetter.ruler, _LEAST_NAME / READABLE_TEXT)
     return _picture(scene, variant.design, room, typesetter)
 
 

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from copy import replace
 
 from designer.analysis.lookups import cluster_sites
 from designer.assessment.assess import Assessment
@@ -18,7 +17,7 @@ from designer.assessment.worst_case_texts import event_name, lost_site_name
 from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences, with_full_stop
 from designer.base.units import US_PER_S, duration_text
 from designer.drawing.diagram.compose import PictureOptions, compose
-from designer.drawing.diagram.legibility import PAPER_TEXT, SIMPLE_TEXT, fitting_scale, least_text_in
+from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, legible_scene
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.overlay import condition_in, witness_moved_to
 from designer.engine.kernel.state import ClusterState
@@ -226,12 +225,11 @@ def _picture(
         return None
     design, lettering = variant.design, variant.lettering
     condition = condition_in(design, state, planned_off=planned_off)
-    options = PictureOptions(legend=False, notes=False)
 
     def scene_with(least_text: float) -> Scene:
-        sized = replace(options, least_text=max(least_text, SIMPLE_TEXT))
-        return compose(design, lettering.ruler, lettering.translator, options=sized, condition=condition)
+        options = PictureOptions(legend=False, notes=False, least_text=least_text)
+        return compose(design, lettering.ruler, lettering.translator, options=options, condition=condition)
 
     room = PORTRAIT.room_width, _PICTURE_HEIGHT
-    scene = scene_with(least_text_in(lambda least: scene_with(least).bounds, *room, PAPER_TEXT))
+    scene = legible_scene(scene_with, *room, PAPER_TEXT)
     return Figure(scene, caption, caption, min(1.0, fitting_scale(scene.bounds, *room)), name="picture")
