@@ -14,7 +14,7 @@ from designer.engine.typical_migration import try_migration
 from designer.film.beat import BeatKind
 from designer.film.film import Film
 from designer.film.replay import replay
-from designer.film.walkthrough import explained_site_loss
+from designer.film.walkthrough import FinishedRun, explained_site_loss
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.report.content import Text
@@ -72,7 +72,7 @@ def _failure_explanation(advice: ClientAdvice, wording: SlideWording, failure: E
     variant = advice.chosen
     lines: list[Text] = []
     if failure == explained_site_loss(variant):
-        generated = site_loss_explanation(variant, failure, run)
+        generated = site_loss_explanation(variant, failure, FinishedRun.of(run))
         lines = wording.as_in_document("how-it-works/site-is-lost/explanation", generated)
     elif failure in variant.singles.of(FailureKind.NODE):
         generated = server_failure_explanation(variant.design, failure)

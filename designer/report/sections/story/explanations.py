@@ -20,7 +20,7 @@ from designer.assessment.mechanisms import (
     site_quorum,
 )
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.engine.kernel.timeline import Timeline
+from designer.film.walkthrough import FinishedRun
 from designer.infrastructure.storage.kind import StorageKind
 from designer.infrastructure.storage.kinds.active_active import ActiveActive
 from designer.infrastructure.storage.kinds.cluster_enabler import ClusterEnabler
@@ -179,7 +179,7 @@ def server_failure_explanation(design: Design, failure: Effect) -> Message | Non
     return sentences(worded_for(_SERVER_RECOVERIES[recovery], design), _users_text(design) if leaves_site else None)
 
 
-def site_loss_explanation(variant: Assessment, site_loss: Effect, run: Timeline) -> Message | None:
+def site_loss_explanation(variant: Assessment, site_loss: Effect, run: FinishedRun) -> Message | None:
     """Say who decides, what becomes of the storage, and how users reach the VMs. The ``run`` has their recovery."""
     design = variant.design
     if not _have_vms_changed_site(design, run):
@@ -194,12 +194,12 @@ def site_loss_explanation(variant: Assessment, site_loss: Effect, run: Timeline)
     return sentences(SITE_QUORUMS[quorum], storage, _RESTART, _users_text(design))
 
 
-def _have_vms_changed_site(design: Design, run: Timeline) -> bool:
+def _have_vms_changed_site(design: Design, run: FinishedRun) -> bool:
     sites = design.site_by_node
     return any(sites[vm.node] != sites[design.vm(vm.id).node] and vm.down_since_us is None for vm in run.end.vms)
 
 
-def _is_promoted_by_hand(run: Timeline) -> bool:
+def _is_promoted_by_hand(run: FinishedRun) -> bool:
     repairs = (result.action.target for result in run.actions if result.action.kind is ActionKind.REPAIR)
     return any(target.startswith(LossKind.PROMOTE) for target in repairs)
 
