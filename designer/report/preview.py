@@ -100,14 +100,14 @@ class Previewer:
         if last is not None and last.options == options and _is_only_reworded(last.project, project):
             writer = _reworded_writer(last.writer, project)
         else:
-            known = (*known, *self._carried_over(project))
+            known = (*known, *self.assessments_for(project))
             writer = _fresh_writer(project, options, known, scaled_progress(progress, 0.0, SHARE_OF_SUBJECT))
         preview = _written(writer, project, profile, scaled_progress(progress, SHARE_OF_SUBJECT, 1.0))
         # A job can be cancelled anywhere above. It then leaves the last finished document in place.
         self._last = _Finished(project, options, writer)
         return preview
 
-    def _carried_over(self, project: Project) -> list[Assessment]:
+    def assessments_for(self, project: Project) -> list[Assessment]:
         """Return the last document's assessments for the project's designs, with the conclusions that still hold."""
         if self._last is None:
             return []

@@ -15,8 +15,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 
 from designer.app.canvas.rendering.qt_marks import rect_f
+from designer.app.dialogs.export.export_jobs import review_export
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.modes.document.document_job import DocumentOrder
+from designer.app.modes.document.document_job import DocumentOrder, generate_preview
 from designer.app.present.deck_job import Presentation, prepare_presentation
 from designer.app.present.presenter import Presenter
 from designer.app.present.slide_window import SlideWindow
@@ -26,7 +27,9 @@ from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.assessment.assess import assess
+from designer.assessment.requirement_table import move_rows
 from designer.editing.commands.authoring import SetPassage
+from designer.editing.commands.elements import RenameElement
 from designer.model.project import Project
 from designer.model.project_data.authoring import OwnPassage, Template
 from designer.planning.blueprint import Blueprint
@@ -351,3 +354,17 @@ def test_a_maximised_window_is_maximised_again_after_plain_full_screen(window, q
     window.actions_set.trigger("view.full_screen")
 
     qtbot.waitUntil(lambda: window.isMaximized() and not window.isFullScreen())
+
+
+def test_the_slides_and_the_checklist_use_the_previews_conclusions_also_after_a_renaming(monkeypatch):
+    project, topics = two_variants(), [slide.topic for slide in prepared().deck.slides]
+    generate_preview(project, DocumentOrder())
+    project = RenameElement("large", "p1", "renamed").apply(project)
+    monkeypatch.setattr("designer.assessment.assess.failure_classes", pytest.fail)
+    monkeypatch.setattr(move_rows, "hardest_evacuation", pytest.fail)
+
+    deck = prepare_presentation(project, DocumentOrder()).deck
+    review = review_export(project, DocumentOrder(), "2026-01-01")
+
+    assert [slide.topic for slide in deck.slides] == topics
+    assert review.design_id == "large"

@@ -5,7 +5,7 @@ from copy import replace
 
 from msgspec import Struct
 
-from designer.app.modes.document.document_job import DocumentOrder
+from designer.app.modes.document.document_job import DocumentOrder, previewed_assessments
 from designer.app.modes.simulate.presented_run import PresentedRun
 from designer.app.runtime.worker import report_progress
 from designer.assets.translations import translator
@@ -44,10 +44,11 @@ class Presentation(Struct, frozen=True):
 def prepare_presentation(project: Project, order: DocumentOrder, known: Sequence[Assessment] = ()) -> Presentation:
     """Build the slides in the language, and about the variant, of the document that ``order`` gives.
 
-    ``known`` are Compare's assessments, which take most of the time.
+    ``known`` are Compare's assessments, which take most of the time. Without them, the preview's serve.
     """
     compares = order.design_id is None and len(project.designs) > 1
     early = scaled_progress(report_progress, 0.0, _SHARE_OF_SUBJECT)
+    known = (*known, *previewed_assessments(project))
     subject = find_subject(project, order.design_id, early, with_comparison=compares, known=known, today=local_date())
     if not has_cluster(subject.design):
         raise nothing_to_present()

@@ -12,6 +12,7 @@ from designer.comparison.compare import compare
 from designer.editing.commands.authoring import SetChapterText, SetLeadingRisks
 from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.properties import SetDocumentDetail, SetVote
+from designer.film import walkthrough
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
 from designer.planning.blueprint import Blueprint
@@ -58,6 +59,11 @@ def renamed(project: Project) -> Project:
     return RenameElement(design.id, design.nodes[0].id, "renamed").apply(project)
 
 
+def computed_anew(project: Project, profile: Profile) -> Preview:
+    with passing_owners():
+        return Previewer().preview(project, profile=profile)
+
+
 def assert_as_exported(shown: Preview, project: Project) -> None:
     warnings = []
     assert shown.data == report(project, translator=ENGLISH, reproducible=True, warn=warnings.append)
@@ -93,17 +99,19 @@ def test_after_an_edit_and_its_undo_the_preview_is_as_a_fresh_one(edit: str):
 
 @pytest.mark.parametrize("profile", [Profile.HLD, Profile.LLD])
 @pytest.mark.parametrize("sample", ["three-variants", "stretch-or-replicate"])
-def test_compares_assessments_serve_also_after_a_renaming(sample: str, profile: Profile, monkeypatch):
+def test_compares_assessments_and_the_played_failures_serve_also_after_a_renaming(
+    sample: str, profile: Profile, monkeypatch
+):
     project = sample_project(sample).evolve(document=draft().document)
     edited = project.evolve(designs=tuple(map(with_other_names, project.designs)))
-    with passing_owners():
-        fresh = [Previewer().preview(state, profile=profile) for state in (project, edited)]
+    fresh = [computed_anew(state, profile) for state in (project, edited)]
     known = [variant.without_matrix() for variant in compare(project).assessments]
     assert all(variant.risks for variant in known)
     monkeypatch.setattr(assess, "failure_classes", pytest.fail)
     previewer = Previewer()
 
     assert previewer.preview(project, profile=profile, known=known) == fresh[0]
+    monkeypatch.setattr(walkthrough, "replayed_simulation", pytest.fail)
     assert previewer.preview(edited, profile=profile) == fresh[1]
 
 

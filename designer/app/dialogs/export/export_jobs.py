@@ -6,7 +6,7 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from designer.app.modes.document.document_job import DocumentOrder
+from designer.app.modes.document.document_job import DocumentOrder, previewed_assessments
 from designer.app.modes.document.passage_places import with_passage_places
 from designer.app.runtime.worker import report_progress
 from designer.assets.translations import translator
@@ -55,7 +55,10 @@ def review_export(
     """``left_out_ids`` are the variants that are unticked in Compare."""
     # Own wording is checked against the generated text, part of which comes from the comparison.
     compares = bool(project.document.passages) and order.design_id is None and len(project.designs) > 1
-    subject = find_subject(project, order.design_id or order.described, with_comparison=compares, today=today)
+    known = previewed_assessments(project)
+    subject = find_subject(
+        project, order.design_id or order.described, with_comparison=compares, known=known, today=today
+    )
     is_other_variant = len(project.designs) > 1 and order.design_id not in {None, project.recommended}
     issued = current_version(subject, ContentOptions(order.language, order.without))
     passages = _own_passages(subject, order)

@@ -114,6 +114,11 @@ def generate_preview(project: Project, order: DocumentOrder, known: Sequence[Ass
     )
 
 
+def previewed_assessments(project: Project) -> list[Assessment]:
+    """Return the assessments of this process's last preview, with the conclusions that hold for the project."""
+    return _previewer().assessments_for(project)
+
+
 def generate_pdf(project: Project, order: DocumentOrder) -> bytes:
     return generate(project, order).data
 

@@ -6,7 +6,14 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import PictureOptions, compose
-from designer.drawing.diagram.legibility import PAPER_TEXT, SCREEN_TEXT, fitting_scale, least_text_in
+from designer.drawing.diagram.legibility import (
+    PAPER_TEXT,
+    SCREEN_TEXT,
+    SIMPLE_TEXT,
+    fitting_scale,
+    least_text_in,
+    legible_scene,
+)
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.marks import text_bounds, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
@@ -30,6 +37,21 @@ def _design(product, primary, secondary, *, volumes=2):
 
 def _scene(design, least_text, *, legend=True):
     return compose(design, RULER, ENGLISH, options=PictureOptions(legend=legend, least_text=least_text))
+
+
+@pytest.mark.parametrize("room", [(5000, 5000), (475, 230)], ids=str)
+def test_a_legible_scene_is_composed_once_for_each_size_and_never_in_full_detail(room):
+    design, sizes = _design("activecluster", 2, 1), []
+
+    def compose_with(least_text):
+        sizes.append(least_text)
+        return _scene(design, least_text)
+
+    scene = legible_scene(compose_with, *room, PAPER_TEXT)
+
+    assert sizes == sorted(set(sizes))
+    assert sizes[0] == SIMPLE_TEXT
+    assert scene.bounds == _scene(design, sizes[-1]).bounds
 
 
 @pytest.mark.sweep(every=5)
