@@ -24,14 +24,16 @@ def far_io_mib_s(design: Design, luns: Sequence[LunPair]) -> tuple[float, float]
     """
     load, is_uniform = write_load(design), False
     normal, by_site = list[Stream](), dict[str, list[Stream]]()
+    wired_arrays = {node.id: {path.array for path in design.san_links_of(node.id)} for node in design.nodes}
+    site_arrays = {site.id: {store.id for store in design.stores if store.site == site.id} for site in design.sites}
     for lun in luns:
         if (arbitration := product_of(design, lun).arbitration) is None:
             continue
         users = group_by(load.by_lun[lun.id], lambda stream: stream.vm and design.vm(stream.vm).node)
         serving = lun.arrays if arbitration.serves_both else {lun.writable_array}
         for node in design.nodes:
-            wired = lun.arrays & {path.array for path in design.san_links_of(node.id)}
-            near = {array for array in wired if design.site_of(array) == node.site}
+            wired = lun.arrays & wired_arrays[node.id]
+            near = wired & site_arrays[node.site]
             is_uniform |= wired != near
             if wired != near and node.id in users:
                 by_site.setdefault(node.site, []).extend(users[node.id])
