@@ -2,6 +2,9 @@
 
 Nothing here changes the project. ``preview_proposals`` searches as ``propose`` does, and judges each result as Compare
 would once it is added. ``ProposalPreview.command`` is the edit that adds the chosen ones.
+
+With many VMs that takes long, so each product's cheapest variant is reported as an ``EarlyResult`` as soon as it is
+known to meet the targets. It is not ranked yet, and need not be among the proposals in the end.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -15,17 +18,19 @@ from designer.assessment.conclusion import every_target, missed_targets_text
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.requirement_table.table import judged_table
 from designer.base.job_map import JobMap
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.comparison.improvements.proposed import proposal_advice
 from designer.comparison.proposal.first_place import assessed_in
 from designer.comparison.proposal.propose import (
-    MANY_VMS,
     ProposalScope,
     ProposedVariant,
     choose_proposals,
     proposal_command,
     search_products,
 )
+from designer.comparison.proposal.search import CountSearch
+from designer.comparison.proposal.start import counts_of
 from designer.comparison.proposal.summary import missing_network_text
 from designer.comparison.ranking.order import can_be_ranked, difference_of, first_ranked, ranked, standing
 from designer.comparison.summary.quotes import TONES
@@ -36,9 +41,23 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption
+from designer.planning.labels import product_label_of
+from designer.planning.platforms import platform_of
 
-_SEARCH_SHARE = 0.9
-"""The part of the progress that the search takes."""
+# The progress at which each step ends.
+_SEARCHED, _CHOSEN, _JUDGED = 0.65, 0.8, 0.9
+
+
+class EarlyResult(Struct, frozen=True):
+    """The texts about a variant that meets the targets, found while the search goes on. See :class:`Candidate`."""
+
+    label: str
+    is_new: bool
+    storage: Message
+    hardware: Message
+    targets: Message
+    conditions: tuple[Message, ...]
+    cost: Message | None
 
 
 class Candidate(Struct, frozen=True):
@@ -90,7 +109,22 @@ class ProposalPreview(Struct, frozen=True):
         return ReplaceProposals(added, successors, considered, first.id)
 
 
-def preview_proposals(
+class _PresentVariants:
+    """The project's own variants, with which the proposals are compared. They are judged when first needed."""
+
+    def __init__(self, project: Project, today: str) -> None:
+        self._recommended = project.recommended
+        # Proposals assume a third site unless the client has ruled it out. Either way, that question is no longer open.
+        variants = [replace(assess(design, project, today), awaits_witness=False) for design in project.designs]
+        self.rivals = list(filter(can_be_ranked, variants))
+
+    @cached_property
+    def documented(self) -> Assessment:
+        starred = [variant for variant in self.rivals if variant.design.id == self._recommended]
+        return first_ranked(starred or self.rivals)
+
+
+def preview_proposals(  # noqa: PLR0913 - the options are keywords
     project: Project,
     shown: str = "",
     *,
@@ -98,29 +132,30 @@ def preview_proposals(
     progress: Callable[[float], None] = lambda _: None,
     today: str = "",
     map_jobs: JobMap = map,
+    on_found: Callable[[EarlyResult], None] = lambda _: None,
 ) -> ProposalPreview:
     """Search for proposals on the facts of the ``shown`` variant. Raises ``DesignerError`` as ``propose`` does."""
+    present = _PresentVariants(project, today)
+
+    def report_if_faultless(search: CountSearch) -> None:
+        if standing(search.cheapest).is_faultless:
+            on_found(_early_result(search, present.documented))
+
     searched = search_products(
         project,
         ProposalScope(shown=shown),
         words=words,
-        progress=lambda share: progress(share * _SEARCH_SHARE),
+        progress=lambda share: progress(share * _SEARCHED),
         today=today,
         map_jobs=map_jobs,
+        on_searched=report_if_faultless,
     )
-    # The project's own variants can be judged elsewhere while the proposals are chosen.
-    is_large = len(searched.designs[0].vms) >= MANY_VMS
-    # Proposals assume a third site unless the client has ruled it out. Either way, that question is no longer open.
-    present = [replace(assess(design, project, today), awaits_witness=False) for design in project.designs]
-    judged = (map_jobs if is_large else map)(_with_standing, list(filter(can_be_ranked, present)))
     proposal = choose_proposals(searched)
+    progress(_CHOSEN)
     command = proposal_command(proposal)
     with_all = revise(project, command, shown).project
 
-    rivals = list(judged)
-    starred = [variant for variant in rivals if variant.design.id == project.recommended]
-    documented = first_ranked(starred or rivals)
-
+    documented = present.documented
     proposed_by_id = {proposed.design.id: proposed for proposed in proposal if proposed.design}
     variants = {design_id: assessed_in(with_all, proposed) for design_id, proposed in proposed_by_id.items()}
     candidates = [
@@ -131,9 +166,10 @@ def preview_proposals(
     first_by_choice = {}
     for chosen in _subsets([candidate for candidate in candidates if candidate.is_new]):
         replaced_ids = {candidate.replaced.id for candidate in chosen if candidate.replaced}
-        staying = [variant for variant in rivals if variant.design.id not in replaced_ids]
+        staying = [variant for variant in present.rivals if variant.design.id not in replaced_ids]
         added = [variants[candidate.design.id] for candidate in chosen]
         first_by_choice[frozenset(variant.design.id for variant in added)] = first_ranked([*staying, *added]).design
+    progress(_JUDGED)
 
     refusals = [proposed.reason for proposed in proposal if proposed.design is None]
     caveats = tuple(filter(None, (*refusals, missing_network_text(project.designs))))
@@ -143,26 +179,25 @@ def preview_proposals(
     )
 
 
-def _with_standing(variant: Assessment) -> Assessment:
-    """Return a copy of the assessment in which all that its standing needs is computed.
-
-    It is a copy because a job of a ``JobMap`` must not change its input.
-    """
-    judged = replace(variant)
-    standing(judged)
-    return judged
+def _early_result(search: CountSearch, documented: Assessment) -> EarlyResult:
+    variant = search.cheapest
+    design = variant.design
+    is_new = not any(design is present for present in search.terms.designs)
+    return EarlyResult(
+        label=product_label_of(*counts_of(design), search.product, search.terms.words) if is_new else design.label,
+        is_new=is_new,
+        storage=platform_of(design).product.title,
+        hardware=variant.hardware.size_text,
+        targets=_targets_text(variant),
+        conditions=tuple(variant.vendor_conditions),
+        cost=_cost_text(variant, documented, is_new=is_new),
+    )
 
 
 def _candidate(
     proposed: ProposedVariant, variant: Assessment, documented: Assessment, *, before: Project, after: Project
 ) -> Candidate:
     assert proposed.design is not None
-    cost = None
-    if proposed.is_new or variant.design.id != documented.design.id:
-        difference = difference_of(variant, documented)
-        cost = msg(
-            "Cost compared with {label}: {difference}", label=documented.design.label, difference=difference.text
-        )
     lost = [] if proposed.replaced is None else lost_prices(before, after, proposed.replaced.id, variant.design.id)
     return Candidate(
         design=proposed.design,
@@ -172,9 +207,17 @@ def _candidate(
         targets=_targets_text(variant),
         tone=TONES[judged_table(variant).status] or Judgement.GOOD,
         conditions=tuple(variant.vendor_conditions),
-        cost=cost,
+        cost=_cost_text(variant, documented, is_new=proposed.is_new),
         lost_prices=tuple(lost),
     )
+
+
+def _cost_text(variant: Assessment, documented: Assessment, *, is_new: bool) -> Message | None:
+    """Compare the cost with that of the documented variant; None for that variant itself."""
+    if not is_new and variant.design.id == documented.design.id:
+        return None
+    difference = difference_of(variant, documented)
+    return msg("Cost compared with {label}: {difference}", label=documented.design.label, difference=difference.text)
 
 
 def _targets_text(variant: Assessment) -> Message:

@@ -16,7 +16,7 @@ from pathlib import Path
 from time import perf_counter, process_time, thread_time
 
 from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QFileDialog, QLineEdit
+from PySide6.QtWidgets import QAbstractButton, QApplication, QDialog, QFileDialog, QLabel, QLineEdit
 
 from designer.__main__ import main as run_program
 from designer.app.document.document_controller import Mode
@@ -32,10 +32,14 @@ _REST_S = 1.2
 
 
 def worker_stats():
-    """Yield the fields of each worker's ``/proc/PID/stat`` that follow its name."""
-    for worker in multiprocessing.active_children():
+    """Yield the fields of each worker's ``/proc/PID/stat`` that follow its name. Its running helpers count too."""
+    process_ids = [worker.pid for worker in multiprocessing.active_children()]
+    while process_ids:
+        folder = Path(f"/proc/{process_ids.pop()}")
         with suppress(OSError):  # it has just ended
-            yield Path(f"/proc/{worker.pid}/stat").read_text("utf-8").rpartition(")")[2].split()
+            yield (folder / "stat").read_text("utf-8").rpartition(")")[2].split()
+            for children in folder.glob("task/*/children"):
+                process_ids += children.read_text("utf-8").split()
 
 
 def processor_s():
@@ -116,7 +120,9 @@ class Waiter(QTimer):
         yield from self._wait("an edit, with its findings", lambda: controller.run(edit))
         yield from self._wait("Save", lambda: self._trigger("file.save"))
         yield from self._wait("Requirements", lambda: controller.set_mode(Mode.REQUIREMENTS))
-        yield from self._wait("Propose", lambda: _click("Propose variants…"))
+        began_s = processor_s()
+        yield from self._wait("Propose, its first variant", lambda: _click("Propose variants…"), _shows_a_proposal)
+        self._figures["Propose"] = processor_s() - began_s
         _close_dialogs()
 
     def _compare_and_document(self):
@@ -200,6 +206,13 @@ class Waiter(QTimer):
 def _click(label):
     buttons = (widget for widget in QApplication.allWidgets() if isinstance(widget, QAbstractButton))
     next(button for button in buttons if button.isVisible() and button.text().replace("&", "") == label).click()
+
+
+def _shows_a_proposal():
+    """Whether a variant that meets the targets is on view, or else the search has ended."""
+    page = _dialogs()[0].proposals
+    labels = (label.text() for label in page.findChildren(QLabel) if label.isVisible())
+    return page.preview is not None or any(text.startswith("Meets every") for text in labels)
 
 
 def _has_checklist():

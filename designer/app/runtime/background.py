@@ -35,6 +35,7 @@ from shiboken6 import isValid
 
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
+lazy from designer.app.runtime.interim_results import InterimResults, values_in
 lazy from designer.app.runtime.worker import BOARD_SIZE, Board, begin, cancel_job, preload, run_numbered
 lazy from designer.base.process_pool import ProcessPool
 
@@ -110,8 +111,8 @@ class _Executors:
     def __init__(self, short: Executor | None, long: Executor | None) -> None:
         self._short = short
         self.workers = {} if long is None else {0: long}
-        self._boards: list[Board] = []
-        """Those of dropped workers stay, since these may still be finishing a job."""
+        self._shared: list[tuple[Board, InterimResults]] = []
+        """Each worker's shared memory. That of dropped workers stays, since these may still be finishing a job."""
         self._numbers = count(1)
         self.has_processes = long is None
 
@@ -121,8 +122,9 @@ class _Executors:
             worker = worker if self.has_processes else 0
             if worker not in self.workers:
                 board = get_context("spawn").RawArray("d", BOARD_SIZE)
-                self.workers[worker] = ProcessPool(1, partial(begin, board))
-                self._boards.append(board)
+                interim_results = InterimResults()
+                self.workers[worker] = ProcessPool(1, partial(begin, board, interim_results))
+                self._shared.append((board, interim_results))
             return self.workers[worker]
         if self._short is None:
             sys.setswitchinterval(_SWITCH_S)
@@ -140,11 +142,20 @@ class _Executors:
 
     def job_progress(self, number: int) -> float | None:
         """Return a heavy job's progress, 0 to 1; None unless it is running."""
-        return next((board[1] for board in self._boards if board[0] == number), None)
+        return next((board[1] for board, _ in self._shared if board[0] == number), None)
+
+    def interim_results(self, number: int) -> list[Any]:
+        """Return what a heavy job has reported so far; nothing unless it is running."""
+        for board, interim_results in self._shared:
+            if board[0] == number:
+                snapshot = interim_results.snapshot()
+                # If the job has ended meanwhile, the next one may have overwritten a part of it.
+                return values_in(snapshot) if board[0] == number else []
+        return []
 
     def request_cancel(self, number: int) -> None:
         """Ask a heavy job to cancel."""
-        for board in self._boards:
+        for board, _ in self._shared:
             cancel_job(board, number)
 
     def drop(self, executor: Executor) -> None:
@@ -288,6 +299,11 @@ class TaskRunner(QObject):
         """Return the progress of the channel's heavy job, 0 to 1; None unless one is running."""
         number = self._numbers.get(channel)
         return None if number is None else self._executors.job_progress(number)
+
+    def interim_results(self, channel: str) -> list[Any]:
+        """Return what the channel's heavy job has passed to ``report_interim_result``; nothing unless it is running."""
+        number = self._numbers.get(channel)
+        return [] if number is None else self._executors.interim_results(number)
 
     def shutdown(self) -> None:
         """Stop taking jobs and delivering outcomes; the owner of the executors also cancels queued jobs."""

@@ -16,6 +16,8 @@ from time import sleep
 from traceback import walk_stack
 from types import FrameType
 
+from designer.app.runtime.interim_results import InterimResults
+
 Board = MutableSequence[float]
 """Shared memory: the current job's number, its progress (0 to 1), then the numbers of cancelled jobs."""
 _CANCEL_SLOTS = 16
@@ -26,18 +28,23 @@ _GC_THRESHOLDS = (50_000, 100)
 _WATCH_S = 0.25
 _BOARDS: list[Board] = []
 """The shared memory of this worker; empty in the GUI process."""
+_INTERIM_RESULTS: list[InterimResults] = []
+"""Where this worker's current job leaves what it has found so far; empty in the GUI process."""
 
 
-def begin(board: Board) -> None:
+def begin(board: Board, interim_results: InterimResults) -> None:
     """Initialise the worker process."""
     gc.set_threshold(*_GC_THRESHOLDS)
     _BOARDS.append(board)
+    _INTERIM_RESULTS.append(interim_results)
     signal.signal(signal.SIGINT, _end_cancelled_job)
     Thread(target=_watch, args=(board,), name="watch-cancellation", daemon=True).start()
 
 
 def run_numbered[Result](number: int, job: Callable[[], Result]) -> Result:
     """Run the job under this number. Raises ``CancelledError`` if it is cancelled."""
+    for interim_results in _INTERIM_RESULTS:
+        interim_results.clear()
     for board in _BOARDS:
         board[1] = 0.0  # reset first, so that the previous job's progress is not read as this one's
         board[0] = number
@@ -58,6 +65,12 @@ def report_progress(share: float) -> None:
         board[1] = share
         if _is_cancelled(board):
             raise CancelledError
+
+
+def report_interim_result(value: object) -> None:
+    """Let the window show a small value before the current job has ended; does nothing outside a worker."""
+    for interim_results in _INTERIM_RESULTS:
+        interim_results.append(value)
 
 
 def run_uninterrupted[Result](work: Callable[[], Result]) -> Result:

@@ -116,7 +116,7 @@ def propose(
     return proposal
 
 
-def search_products(
+def search_products(  # noqa: PLR0913 - the options are keywords
     project: Project,
     scope: ProposalScope,
     *,
@@ -124,15 +124,19 @@ def search_products(
     progress: Callable[[float], None],
     today: str,
     map_jobs: JobMap,
+    on_searched: Callable[[CountSearch], None] = lambda _: None,
 ) -> ProductSearches:
-    """Find each product's cheapest sound candidate. This is the first half of :func:`propose`."""
+    """Find each product's cheapest sound candidate. This is the first half of :func:`propose`.
+
+    ``on_searched`` gets each product's search once, as soon as this process has its result.
+    """
     project = _with_presented_adopted(with_listed_sizes(project))
     designs = sizable_designs(project, scope.shown)
     if not designs:
         raise DesignerError("proposal-empty", msg("Add or import VMs first; the variants are sized for them."))
     products = scope.products or _usual_products(project, designs)
 
-    meter = _Meter(progress, len(products) + 1)
+    meter = _Meter(progress, on_searched, len(products) + 1)
     terms = SearchTerms(
         Assessor(project, today), agreeing_designs(designs), words, scope.witness, meter.step, scope.copies
     )
@@ -189,31 +193,39 @@ def proposal_command(proposal: Iterable[ProposedVariant]) -> ReplaceProposals:
 
 
 class _Meter:
-    """Reports the progress of equal parts. Their steps are not known, so each covers a fifth of what is left."""
+    """Reports the progress of equal parts. Their steps are not known, so each covers a fifth of what is left.
 
-    def __init__(self, progress: Callable[[float], None], part_count: int) -> None:
+    It also reports each search that has ended.
+    """
+
+    def __init__(
+        self, progress: Callable[[float], None], on_searched: Callable[[CountSearch], None], part_count: int
+    ) -> None:
         self._progress = progress
+        self._on_searched = on_searched
+        self._ended: set[StorageProduct] = set()
         self._part_count = part_count
-        self._done = 0
         self._left = 1.0
 
     def __reduce__(self) -> tuple[object, ...]:
         """A copy in another process reports to nobody."""
-        return _Meter, (_ignore_progress, self._part_count)
+        return _Meter, (_ignore, _ignore, self._part_count)
 
     def step(self) -> None:
-        self._progress((self._done + 1 - self._left) / self._part_count)
+        self._progress((len(self._ended) + 1 - self._left) / self._part_count)
         self._left *= 0.8
 
-    def end_part(self) -> None:
-        self._done += 1
+    def end_part(self, product: StorageProduct, result: CountSearch | _Refusal) -> None:
+        """Count the product as done, unless it already is."""
+        if product in self._ended:
+            return
+        self._ended.add(product)
         self._left = 1.0
+        if isinstance(result, CountSearch):
+            self._on_searched(result)
 
-    def begin_last_part(self) -> None:
-        self._done = self._part_count - 1
 
-
-def _ignore_progress(_share: float) -> None:
+def _ignore(_report: object) -> None:
     pass
 
 
@@ -245,13 +257,14 @@ def _search_each(
     for product in products:
         if not are_named and (rejection := obstacle(product, design)):
             found[product] = _Refusal(rejection)
+            meter.end_part(product, found[product])
     possible = [product for product in products if product not in found]
     searches = map_jobs(partial(_search_part, terms, meter), possible)
     for product, result in zip(possible, searches, strict=True):
         if isinstance(result, CountSearch):
             result.resume(terms)
         found[product] = result
-    meter.begin_last_part()
+        meter.end_part(product, result)  # another process could not report it
 
     results = {product: found[product] for product in products}
     if not are_named and _campus_suffices(results):
@@ -261,7 +274,7 @@ def _search_each(
 
 def _search_part(terms: SearchTerms, meter: _Meter, product: StorageProduct) -> CountSearch | _Refusal:
     result = _searched(terms, product)
-    meter.end_part()
+    meter.end_part(product, result)
     return result
 
 

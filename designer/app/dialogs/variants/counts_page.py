@@ -70,7 +70,7 @@ class CountsPage(QWidget):
             ),
             is_wide=True,
         )
-        self.list = CardList()
+        self.list = CardList[VariantCard]()
         self.refusal = compact_label(context, Role.FAILED)
         results = column(self.refusal, grows(self.list.area))
         self.setLayout(row(column(form, STRETCH), grows(results), spacing=2 * PADDING))

@@ -1,12 +1,13 @@
 """The page of Add variants that searches for proposals, and lets the architect tick those to add."""
 
+from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QProgressBar, QWidget
 
 from designer.app.dialogs.variants.proposal_job import search_proposals
-from designer.app.dialogs.variants.variant_card import CardList, VariantCard
+from designer.app.dialogs.variants.variant_card import CardList, TextCard, VariantCard
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.size_texts import lost_prices_text
 from designer.app.layouts import column, container, grows, row, stack
@@ -14,7 +15,7 @@ from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, UNIT, EmptyState, compact_label, show_or_hide
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.proposal_preview import Candidate, ProposalPreview
+from designer.comparison.proposal_preview import Candidate, EarlyResult, ProposalPreview
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import RecommendDesign
 from designer.editing.undo.command import Command
@@ -25,6 +26,7 @@ from designer.planning.platforms import platform_of
 
 CHANNEL = "variant-proposal"
 _SEARCHING = msg("Proposing variants")
+_ALREADY_PRESENT = msg("The project has it already.")
 _PROGRESS_MS = 100
 _PROGRESS_WIDTH = 240
 
@@ -32,7 +34,8 @@ _PROGRESS_WIDTH = 240
 class ProposalPage(QWidget):
     """Searches for proposals in the background, and lists them as cards to tick.
 
-    At first the best new proposal is ticked, and so is each that replaces an earlier proposal.
+    At first the best new proposal is ticked, and so is each that replaces an earlier proposal. During the
+    search, the variants that meet the targets are listed under the progress bar. They cannot be ticked.
     """
 
     changed = Signal()
@@ -49,14 +52,16 @@ class ProposalPage(QWidget):
         self.waiting.buttons.addWidget(self._progress)
         self._timer = QTimer(self, interval=_PROGRESS_MS)
         self._timer.timeout.connect(self._show_progress)
-        self.list = CardList()
+        self.found = CardList[TextCard]()
+        self.list = CardList[VariantCard]()
         self.advice = compact_label(context)
         self.caveats = compact_label(context, Role.DIM)
         self.first_place = compact_label(context)
         self.star = QCheckBox()
         ranking = row(grows(self.first_place), self.star, spacing=PADDING)
         self._results = container(column(grows(self.list.area), self.advice, self.caveats, ranking, spacing=2 * UNIT))
-        self._stack = stack(self.waiting, self._results)
+        self._searching = container(column(self.waiting, grows(self.found.area), spacing=0))
+        self._stack = stack(self._searching, self._results)
         self.setLayout(column(self._stack))
 
     @property
@@ -87,8 +92,10 @@ class ProposalPage(QWidget):
         self.preview = None
         self._searched = controller.project
         self.waiting.set_text(self._context, _SEARCHING, msg("Each accepted storage is tried in each architecture."))
+        self._progress.reset()
         self._progress.show()
-        self._stack.setCurrentWidget(self.waiting)
+        self._show_found([])
+        self._stack.setCurrentWidget(self._searching)
         self._timer.start()
         job = partial(search_proposals, controller.project, controller.design_id, self._context.wording, local_date())
         tasks.submit(CHANNEL, job, self._show_outcome, name=_SEARCHING, heavy=True)
@@ -105,10 +112,33 @@ class ProposalPage(QWidget):
         return MacroCommand((adding, starring), adding.label(self._controller.project))
 
     def _show_progress(self) -> None:
-        self._progress.setValue(round(100 * (self._context.tasks.job_progress(CHANNEL) or 0)))
+        """Follow the job. While its outcome is on the way, it reports nothing, and the page stays as it is."""
+        tasks = self._context.tasks
+        if share := tasks.job_progress(CHANNEL):
+            self._progress.setValue(round(100 * share))
+        found = tasks.interim_results(CHANNEL)
+        if len(found) > len(self.found.cards):
+            text = msg("Better variants may replace those found so far. You can choose when the search has ended.")
+            self.waiting.set_text(self._context, msg("Still searching"), text)
+            self._show_found(found)
+
+    def _show_found(self, found: Sequence[EarlyResult]) -> None:
+        self.found.show_cards([self._early_card(result) for result in found])
+        self.found.area.setVisible(bool(found))
+
+    def _early_card(self, result: EarlyResult) -> TextCard:
+        equipment = self._equipment_text(result.storage, result.hardware)
+        notes = (equipment, None if result.is_new else _ALREADY_PRESENT, *result.conditions)
+        card = TextCard(self._context, result.label, list(filter(None, notes)))
+        card.add_verdict(None, result.targets, [result.cost] if result.cost else [])
+        return card
+
+    def _equipment_text(self, storage: Message, hardware: Message) -> str:
+        return " · ".join(map(self._context.text, (storage, hardware)))
 
     def _show_outcome(self, outcome: JobOutcome[ProposalPreview]) -> None:
         self._timer.stop()
+        self._show_found([])
         if outcome.value is None:
             self._progress.hide()
             reason = outcome.refusal.message if outcome.refusal else None
@@ -123,8 +153,8 @@ class ProposalPage(QWidget):
         self._follow_ticks()
 
     def _card(self, candidate: Candidate, *, is_best: bool) -> VariantCard:
-        parts = (platform_of(candidate.design).product.title, candidate.hardware)
-        notes = (" · ".join(map(self._context.text, parts)), _place_text(candidate), *candidate.conditions)
+        equipment = self._equipment_text(platform_of(candidate.design).product.title, candidate.hardware)
+        notes = (equipment, _place_text(candidate), *candidate.conditions)
         card = VariantCard(self._context, candidate.design, list(filter(None, notes)))
         cost_notes = (candidate.cost, lost_prices_text(candidate.lost_prices))
         card.add_verdict(candidate.tone, candidate.targets, list(filter(None, cost_notes)))
@@ -159,7 +189,7 @@ class ProposalPage(QWidget):
 
 def _place_text(candidate: Candidate) -> Message | None:
     if not candidate.is_new:
-        return msg("The project has it already.")
+        return _ALREADY_PRESENT
     if candidate.replaced is not None:
         return msg("Replaces the earlier proposal {label}.", label=candidate.replaced.label)
     return None

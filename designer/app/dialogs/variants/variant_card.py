@@ -20,42 +20,27 @@ _PICTURE = (168, 74)
 _SIGNS = {Judgement.GOOD: "circle-check", Judgement.DOUBTFUL: "alert-circle", Judgement.BAD: "circle-x"}
 
 
-class VariantCard(Panel):
-    """Shows the design with the ``notes`` under its name. A card can also be given a check box and a verdict."""
+class TextCard(Panel):
+    """Shows a variant's name with the ``notes`` under it. A card can also be given a verdict."""
 
-    def __init__(self, context: AppContext, design: Design, notes: Sequence[Message | str]) -> None:
+    def __init__(self, context: AppContext, label: str, notes: Sequence[Message | str]) -> None:
         super().__init__(padding=2 * UNIT)
         self._context = context
-        self.design = design
-        self.tick: QCheckBox | None = None
-        picture = DesignThumbnail(context, design)
-        picture.setFixedSize(*_PICTURE)
-        name = self._label(design.label, points=11.0, face=Face.SEMIBOLD)
-        self._row = row(picture, grows(self._lines(name, notes)), margins=(UNIT, 0), spacing=PADDING + UNIT)
+        name = self._label(label, points=11.0, face=Face.SEMIBOLD)
+        self._row = row(grows(self._lines(name, notes)), margins=(UNIT, 0), spacing=PADDING + UNIT)
         self.column.addLayout(self._row)
 
-    def add_tick(self, *, is_ticked: bool) -> QCheckBox:
-        tick = self.tick = QCheckBox()
-        tick.setAccessibleName(self.design.label)
-        tick.toggled.connect(self._show_ticked)
-        tick.setChecked(is_ticked)
-        self._row.insertWidget(0, tick)
-        return tick
-
-    def add_verdict(self, tone: Judgement, verdict: Message, notes: Sequence[Message]) -> None:
+    def add_verdict(self, tone: Judgement | None, verdict: Message, notes: Sequence[Message]) -> None:
+        """Without a ``tone``, the verdict has no sign."""
+        if tone is None:
+            extend(self._row, grows(self._lines(self._label(verdict), notes)))
+            return
         sign = QLabel(pixmap=self._context.icons.pixmap(_SIGNS[tone], TONE_ROLES[tone], ICON))
         head = row(aligned(sign, TOP), grows(self._label(verdict)), spacing=2 * UNIT)
         extend(self._row, grows(self._lines(head, notes, indent=ICON + 2 * UNIT)))
 
     def texts(self) -> list[str]:
         return [label.text() for label in self.findChildren(QLabel) if label.text()]
-
-    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        if self.tick is not None and event.button() is Qt.MouseButton.LeftButton:
-            self.tick.click()
-
-    def _show_ticked(self, is_ticked: bool) -> None:
-        restyle(self, "ticked", is_ticked)
 
     def _lines(self, head: QWidget | QLayout, notes: Sequence[Message | str], indent: int = 0) -> QLayout:
         labels = [self._label(note, points=9.0, role=Role.DIM) for note in notes]
@@ -69,15 +54,42 @@ class VariantCard(Panel):
         return label
 
 
-class CardList:
+class VariantCard(TextCard):
+    """A card with the design's miniature. It can also be given a check box."""
+
+    def __init__(self, context: AppContext, design: Design, notes: Sequence[Message | str]) -> None:
+        super().__init__(context, design.label, notes)
+        self.design = design
+        self.tick: QCheckBox | None = None
+        picture = DesignThumbnail(context, design)
+        picture.setFixedSize(*_PICTURE)
+        self._row.insertWidget(0, picture)
+
+    def add_tick(self, *, is_ticked: bool) -> QCheckBox:
+        tick = self.tick = QCheckBox()
+        tick.setAccessibleName(self.design.label)
+        tick.toggled.connect(self._show_ticked)
+        tick.setChecked(is_ticked)
+        self._row.insertWidget(0, tick)
+        return tick
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        if self.tick is not None and event.button() is Qt.MouseButton.LeftButton:
+            self.tick.click()
+
+    def _show_ticked(self, is_ticked: bool) -> None:
+        restyle(self, "ticked", is_ticked)
+
+
+class CardList[Card: TextCard]:
     """A scrolling ``area`` of cards."""
 
     def __init__(self) -> None:
-        self.cards: list[VariantCard] = []
+        self.cards: list[Card] = []
         self._column = column(spacing=2 * UNIT)
         self.area: QScrollArea = scroll_area(Scrolled(self._column), framed=False)
 
-    def show_cards(self, cards: Sequence[VariantCard]) -> None:
+    def show_cards(self, cards: Sequence[Card]) -> None:
         clear(self._column)
         self.cards = list(cards)
         extend(self._column, *cards, STRETCH)

@@ -38,7 +38,6 @@ def test_the_preview_equals_one_that_assesses_everything_afresh(monkeypatch, sam
         patch.setattr(proposal_preview, "assessed_in", lambda added, it: assess(added.design(it.design.id), added))
         fresh = preview_proposals(project)
     monkeypatch.setattr(proposing, "MANY_VMS", 0)
-    monkeypatch.setattr(proposal_preview, "MANY_VMS", 0)
 
     assert preview_proposals(project, map_jobs=MapElsewhere()) == fresh
 
