@@ -344,14 +344,23 @@ class Assessment:
         """The message on what a distant synchronous mirror adds to a write; None without one, or if accepted."""
         return next((finding.message for finding in self._open_findings if finding.rule == _FAR_MIRROR_RULE), None)
 
-    @cached_property
+    @property
+    def error_findings(self) -> tuple[Finding, ...]:
+        """The findings that are errors, also the waived ones."""
+        return tuple(finding for finding in self._kept_findings if finding.severity is Severity.ERROR)
+
+    @property
     def _open_findings(self) -> tuple[Finding, ...]:
-        """The errors, the warnings about sizes, and what the advice must mention, unless they are waived."""
+        return tuple(finding for finding in self._kept_findings if not finding.waived)
+
+    @cached_property
+    def _kept_findings(self) -> tuple[Finding, ...]:
+        """The errors, the warnings about sizes, and what the advice must mention."""
         counted = []
         for finding in analyse(self.design, self.today):
             is_about_size = finding.rule in PART_BY_RULE and finding.severity is Severity.WARNING
             is_for_advice = finding.rule in {*_VENDOR_RULES, _FAR_MIRROR_RULE}
-            if finding.is_open_error or ((is_about_size or is_for_advice) and not finding.waived):
+            if finding.severity is Severity.ERROR or is_about_size or is_for_advice:
                 counted.append(finding)
         return tuple(counted)
 

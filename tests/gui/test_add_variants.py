@@ -9,6 +9,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton, QToolButton
 
 from designer.app.dialogs.new_cluster import NewClusterDialog
+from designer.app.dialogs.variants import proposal_job
 from designer.app.dialogs.variants.add_variants import AddVariantsDialog, VariantSource
 from designer.app.dialogs.variants.proposal_page import CHANNEL
 from designer.app.document.document_controller import Mode
@@ -18,6 +19,7 @@ from designer.model.project import Project
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
 from designer.report.subject import documented_design
+from tests.support.immediate import HeldExecutor
 from tests.support.prices import enter
 
 pytestmark = pytest.mark.slow
@@ -165,6 +167,32 @@ def test_cancel_ends_the_search_and_adds_nothing(window, workspace, monkeypatch)
 
     assert not tasks.is_busy(CHANNEL)
     assert workspace.controller.project is before
+
+
+def test_what_is_found_early_is_listed_but_cannot_be_added_before_the_search_ends(
+    window, workspace, monkeypatch, qtbot
+):
+    tasks, worker, reported, arrived = workspace.context.tasks, HeldExecutor(), [], []
+    monkeypatch.setattr(tasks._executors.executor(heavy=True), "submit", worker.submit)
+    monkeypatch.setattr(proposal_job, "report_interim_result", reported.append)
+    monkeypatch.setattr(tasks, "interim_results", lambda _: arrived)
+    dialog = proposals(window)
+    page = dialog.proposals
+    future, job = worker.waiting[-1]
+    preview = job()
+
+    for result in reported[:2]:
+        arrived.append(result)
+        qtbot.waitUntil(lambda: len(page.found.cards) == len(arrived))
+    first, _ = page.found.cards
+    qtbot.waitUntil(first.isVisible)
+    assert {reported[0].label, "Meets every target", str(reported[0].cost)} < set(first.texts())
+    assert page.waiting.title.text() == "Still searching"
+    assert not dialog.confirm.isEnabled()
+
+    future.set_result(preview)
+    assert not page.found.cards
+    assert dialog.confirm.isEnabled()
 
 
 def test_a_project_without_variants_can_get_an_empty_one_or_the_wizard(open_window, workspace):

@@ -297,6 +297,24 @@ def test_work_that_nobody_waits_for_any_more_makes_way(qtbot: QtBot) -> None:
     runner.shutdown()
 
 
+@pytest.mark.slow
+def test_a_running_job_shows_its_own_interim_results_unless_they_are_too_large(qtbot: QtBot) -> None:
+    taker, runner = Taker(), TaskRunner()
+
+    def interim_results(*reported: object) -> list[object]:
+        runner.submit("search", partial(report_for_ever, *reported), taker.take, heavy=True)
+        qtbot.waitUntil(lambda: runner.job_progress("search") == 0.5, timeout=60_000)
+        return runner.interim_results("search")
+
+    try:
+        assert interim_results("2+2", "x" * 100_000, msg("Add variants")) == ["2+2", msg("Add variants")]
+        assert interim_results("3+3") == ["3+3"]
+        runner.forget("search")
+        assert runner.interim_results("search") == []
+    finally:
+        runner.shutdown()
+
+
 @pytest.mark.every_case
 def test_an_interrupted_job_reports_that_it_has_stopped(qtbot: QtBot) -> None:
     taker, runner = Taker(), TaskRunner()

@@ -77,9 +77,8 @@ def condition_rows(variant: Assessment) -> Iterator[RequirementRow | None]:
 def error_rows(variant: Assessment, missed_ids: Collection[str]) -> Iterator[RequirementRow]:
     """Yield a row for each rule with errors, unless one of the missed rows says the same."""
     errors: dict[str, list[Finding]] = {}
-    for finding in analyse(variant.design, variant.today):
-        if finding.severity is Severity.ERROR:
-            errors.setdefault(finding.rule, []).append(finding)
+    for finding in variant.error_findings:
+        errors.setdefault(finding.rule, []).append(finding)
 
     for rule in RULES:
         findings = errors.get(rule.id)
