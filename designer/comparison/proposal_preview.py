@@ -81,13 +81,14 @@ class Candidate(Struct, frozen=True):
 class ProposalPreview(Struct, frozen=True):
     """The proposed variants, best first, and what adding any of them would do to the ranking.
 
-    ``documented`` is the variant that the documents describe before any is added. ``first_by_choice`` gives the variant
-    that would rank first, for each set of new candidates' ids. The ``caveats`` say why a product could not be tried,
-    and where the costs do not compare. ``advice`` is a heading, and the improvements of the best proposal.
+    ``documented`` is the variant that the documents describe before any is added; None if no variant is ranked, as with
+    only Today. ``first_by_choice`` gives the variant that would rank first, for each set of new candidates' ids that
+    leaves one. The ``caveats`` say why a product could not be tried, and where the costs do not compare. ``advice`` is
+    a heading, and the improvements of the best proposal.
     """
 
     candidates: tuple[Candidate, ...]
-    documented: Design
+    documented: Design | None
     first_by_choice: Mapping[frozenset[str], Design]
     considered: tuple[ConsideredOption, ...]
     caveats: tuple[Message, ...]
@@ -95,8 +96,8 @@ class ProposalPreview(Struct, frozen=True):
 
     def new_first(self, chosen_ids: Collection[str]) -> Design | None:
         """Return the chosen candidate that would rank first; None if one of the project's variants still would."""
-        first = self.first_by_choice[frozenset(chosen_ids)]
-        return first if first.id in chosen_ids else None
+        first = self.first_by_choice.get(frozenset(chosen_ids))
+        return first if first is not None and first.id in chosen_ids else None
 
     def command(self, chosen_ids: Collection[str]) -> ReplaceProposals:
         """Return the edit that adds these candidates, and records the products that lost to a variant that stays."""
@@ -105,8 +106,8 @@ class ProposalPreview(Struct, frozen=True):
         successors = tuple((candidate.replaced.id, candidate.design) for candidate in chosen if candidate.replaced)
         kept_ids = {candidate.design.id for candidate in self.candidates if not candidate.is_new}
         considered = tuple(option for option in self.considered if option.rival in {*kept_ids, *chosen_ids})
-        first = self.first_by_choice[frozenset(candidate.design.id for candidate in chosen)]
-        return ReplaceProposals(added, successors, considered, first.id)
+        first = self.first_by_choice.get(frozenset(candidate.design.id for candidate in chosen))
+        return ReplaceProposals(added, successors, considered, first.id if first else None)
 
 
 class _PresentVariants:
@@ -119,9 +120,9 @@ class _PresentVariants:
         self.rivals = list(filter(can_be_ranked, variants))
 
     @cached_property
-    def documented(self) -> Assessment:
+    def documented(self) -> Assessment | None:
         starred = [variant for variant in self.rivals if variant.design.id == self._recommended]
-        return first_ranked(starred or self.rivals)
+        return first_ranked(starred or self.rivals) if self.rivals else None
 
 
 def preview_proposals(  # noqa: PLR0913 - the options are keywords
@@ -168,18 +169,25 @@ def preview_proposals(  # noqa: PLR0913 - the options are keywords
         replaced_ids = {candidate.replaced.id for candidate in chosen if candidate.replaced}
         staying = [variant for variant in present.rivals if variant.design.id not in replaced_ids]
         added = [variants[candidate.design.id] for candidate in chosen]
-        first_by_choice[frozenset(variant.design.id for variant in added)] = first_ranked([*staying, *added]).design
+        if staying or added:
+            added_ids = frozenset(variant.design.id for variant in added)
+            first_by_choice[added_ids] = first_ranked([*staying, *added]).design
     progress(_JUDGED)
 
     refusals = [proposed.reason for proposed in proposal if proposed.design is None]
     caveats = tuple(filter(None, (*refusals, missing_network_text(project.designs))))
     advice = proposal_advice(with_all, proposal, words)
     return ProposalPreview(
-        tuple(candidates), documented.design, first_by_choice, command.also_considered, caveats, advice
+        tuple(candidates),
+        documented.design if documented else None,
+        first_by_choice,
+        command.also_considered,
+        caveats,
+        advice,
     )
 
 
-def _early_result(search: CountSearch, documented: Assessment) -> EarlyResult:
+def _early_result(search: CountSearch, documented: Assessment | None) -> EarlyResult:
     variant = search.cheapest
     design = variant.design
     is_new = not any(design is present for present in search.terms.designs)
@@ -195,7 +203,7 @@ def _early_result(search: CountSearch, documented: Assessment) -> EarlyResult:
 
 
 def _candidate(
-    proposed: ProposedVariant, variant: Assessment, documented: Assessment, *, before: Project, after: Project
+    proposed: ProposedVariant, variant: Assessment, documented: Assessment | None, *, before: Project, after: Project
 ) -> Candidate:
     assert proposed.design is not None
     lost = [] if proposed.replaced is None else lost_prices(before, after, proposed.replaced.id, variant.design.id)
@@ -212,9 +220,9 @@ def _candidate(
     )
 
 
-def _cost_text(variant: Assessment, documented: Assessment, *, is_new: bool) -> Message | None:
-    """Compare the cost with that of the documented variant; None for that variant itself."""
-    if not is_new and variant.design.id == documented.design.id:
+def _cost_text(variant: Assessment, documented: Assessment | None, *, is_new: bool) -> Message | None:
+    """Compare the cost with that of the documented variant; None without one, and for that variant itself."""
+    if documented is None or (not is_new and variant.design.id == documented.design.id):
         return None
     difference = difference_of(variant, documented)
     return msg("Cost compared with {label}: {difference}", label=documented.design.label, difference=difference.text)

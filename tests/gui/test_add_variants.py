@@ -21,6 +21,7 @@ from designer.planning.blueprint import build
 from designer.report.subject import documented_design
 from tests.support.immediate import HeldExecutor
 from tests.support.prices import enter
+from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
 
@@ -193,6 +194,21 @@ def test_what_is_found_early_is_listed_but_cannot_be_added_before_the_search_end
     future.set_result(preview)
     assert not page.found.cards
     assert dialog.confirm.isEnabled()
+
+
+def test_a_project_with_only_today_gets_proposals_without_a_cost_comparison(open_window, workspace):
+    today = next(design for design in sample_project("existing-cluster").designs if design.is_today)
+    dialog = proposals(open_window(Project(designs=(today,))))
+    best = dialog.proposals.list.cards[0]
+    assert not any(text.startswith("Cost") for text in best.texts())
+    assert dialog.proposals.star.isHidden()
+    best.tick.click()
+    assert dialog.confirm.text().replace("&", "") == "Keep the present variants"
+    best.tick.click()
+
+    dialog.confirm.click()
+
+    assert [design.id for design in workspace.controller.project.designs] == [today.id, best.design.id]
 
 
 def test_a_project_without_variants_can_get_an_empty_one_or_the_wizard(open_window, workspace):

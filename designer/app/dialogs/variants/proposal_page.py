@@ -106,7 +106,7 @@ class ProposalPage(QWidget):
     def command(self) -> Command:
         assert self.preview is not None
         adding = self.preview.command(self.ticked_ids)
-        if self.star.isHidden() or not self.star.isChecked():
+        if self.preview.documented is None or self.star.isHidden() or not self.star.isChecked():
             return adding
         starring = RecommendDesign(self.preview.documented.id)
         return MacroCommand((adding, starring), adding.label(self._controller.project))
@@ -167,6 +167,11 @@ class ProposalPage(QWidget):
         """Say if a ticked proposal would rank first, and offer the star to the variant that would lose its place."""
         assert self.preview is not None
         documented = self.preview.documented
+        if documented is None:  # no variant has a place to lose
+            self.first_place.clear()
+            self.star.hide()
+            self.changed.emit()
+            return
         first = self.preview.new_first(self.ticked_ids)
         is_replaced = documented.id in dict(self.preview.command(self.ticked_ids).successors)
         is_chosen = self._controller.project.recommended is not None
