@@ -166,7 +166,7 @@ class Waiter(QTimer):
                 page.playback.to_end()
             return outlooks.line >= 0 and outlooks.current is not None
 
-        yield from self._wait("a drain, until If this fails now", lambda: page.add_action(drain), has_outlook)
+        yield from self._wait("If this fails now", lambda: page.add_action(drain), has_outlook)
         yield from self._wait("Patch night", self._play_patch_night, self._has_film)
         page.playback.to_end()
         yield from self._rest()

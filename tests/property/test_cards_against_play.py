@@ -153,7 +153,7 @@ def check_cards(story, action_count):
     anyway = play(design, actions)
 
     untruths = []
-    for card in outlook_cards(design, outlook, lookout.designed):
+    for card in outlook_cards(lookout, outlook):
         if not card.event:
             continue
         played = play(design, actions, card.event)

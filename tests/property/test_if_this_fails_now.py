@@ -93,7 +93,8 @@ def test_a_branch_goes_on_as_the_run_would_and_leaves_it_alone(seed):
 def test_before_the_first_action_it_agrees_with_design(name):
     """Design asks the evaluator, which shares no run with the engine, and gives the worse ending of a race."""
     design = design_named(name)
-    outlook = Lookout(design).designed
+    lookout = Lookout(design)
+    outlook = lookout.designed
     effects = {effect.event: effect for effect in single_effects(design).of()}
 
     for loss in {result.loss for result in outlook.results}:
@@ -108,6 +109,6 @@ def test_before_the_first_action_it_agrees_with_design(name):
             len(off),
             loses_data,
         ), loss
-    for kind, card in zip(KINDS, outlook_cards(design, outlook, outlook), strict=True):
+    for kind, card in zip(KINDS, outlook_cards(lookout, outlook), strict=True):
         in_design = failure_answer(design, kind, single_effects(design).worst_on_card(kind))
         assert (card.text, card.tone) == (in_design.text, in_design.tone)

@@ -1,10 +1,10 @@
 """Failover placement: the nodes on which a group can come online, given node state, storage and memory."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from functools import partial
 
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.queries import can_start_on, destination_of, storage_case
+from designer.engine.kernel.queries import destination_of, nodes_to_start_on, storage_case
 from designer.engine.kernel.state import ON_A_NODE
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
@@ -67,9 +67,10 @@ def claims_on(context: EventContext, case: Case, vm_id: str) -> Claims:
     return claims
 
 
-def with_room(context: EventContext, ways: Iterable[FailoverOption], vm_id: str) -> tuple[FailoverOption, ...]:
+def with_room(context: EventContext, ways: Sequence[FailoverOption], vm_id: str) -> tuple[FailoverOption, ...]:
     """Keep the options whose node can start the VM (docs/model/memory.md)."""
-    return tuple(way for way in ways if can_start_on(context.plan, context.state, vm_id, way.node))
+    able = nodes_to_start_on(context.plan, context.state, vm_id, [way.node for way in ways])
+    return tuple(way for way in ways if way.node in able)
 
 
 def automatic_failover_options(context: EventContext, vm_id: str) -> tuple[FailoverOption, ...]:

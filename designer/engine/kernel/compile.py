@@ -54,7 +54,7 @@ from designer.model.health import paused_nodes
 from designer.model.node import Node
 from designer.model.policy import Timings
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.model.write_load import write_load
+from designer.model.write_load import WriteLoad, write_load
 from designer.resilience.cluster.access import redirected_through
 from designer.resilience.cluster.admission import share_out, unfit_vms
 from designer.resilience.cluster.condition import Case, Condition, idle_vms
@@ -138,6 +138,10 @@ class Plan:
     def carriers(self) -> frozenset[str]:
         """Ids of the IP links that carry replication."""
         return frozenset(line.id for link in self.design.replication_links for line in carriers_of(self.design, link))
+
+    @cached_property
+    def write_load(self) -> WriteLoad:
+        return write_load(self.design)
 
     @cached_property
     def replicated_writes(self) -> ReplicatedWrites:
@@ -478,7 +482,7 @@ def _initial_pair(plan: Plan, lun: LunPair, start: PairStatus) -> PairCondition:
 
 def rate_kib_s(plan: Plan, lun: LunPair, running: Iterable[str]) -> int:
     """Return the rate at which the running VMs write to the LUN, in KiB/s."""
-    return lun_writes_kib_s(write_load(plan.design), lun, frozenset(running))
+    return lun_writes_kib_s(plan.write_load, lun, frozenset(running))
 
 
 def _initial_writes(plan: Plan, pair: PairCondition, running: Iterable[str]) -> PairWrites:

@@ -43,14 +43,14 @@ class EndedOutage(Struct, frozen=True):
 
 def outages_ending(
     before: Sequence[VmState], after: Sequence[VmState], action: int | None
-) -> Iterator[tuple[str, int, int | None]]:
-    """Yield the VM, the start and the causing action of each outage that ends between two states.
+) -> Iterator[tuple[VmState, int, int | None]]:
+    """Yield the VM as it was before, the start and the causing action of each outage that ends between two states.
 
     A long I/O pause is only added to its VMs afterwards, by a step of the ``action`` that caused it.
     """
     for place in changed_places(before, after):
         old, new = before[place], after[place]
         if old.down_since_us is not None and new.down_since_us is None:
-            yield new.id, old.down_since_us, old.down_by
+            yield old, old.down_since_us, old.down_by
         elif new.held_us is not None and new.held_us != old.held_us:
-            yield new.id, new.held_us[0], action
+            yield old, new.held_us[0], action

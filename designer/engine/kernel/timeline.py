@@ -310,16 +310,15 @@ class Timeline:
         for step in self.steps:
             if step.kind is StepKind.VM_BOOTING:
                 booted.add(step.subject)
-            for vm_id, start_us, action in outages_ending(before.vms, step.state.vms, step.action):
-                if (vm_id, start_us) in self.planned_outages:
+            for vm, start_us, action in outages_ending(before.vms, step.state.vms, step.action):
+                if (vm.id, start_us) in self.planned_outages:
                     kind = OutageKind.PLANNED_OFF
-                elif vm_id in booted or step.time_us - start_us > self.tcp_tolerance_us:
+                elif vm.id in booted or step.time_us - start_us > self.tcp_tolerance_us:
                     kind = OutageKind.OUTAGE
                 else:
                     kind = OutageKind.PAUSE
-                is_unconverged = before.vm(vm_id).is_unconverged
-                outages.append(EndedOutage(vm_id, start_us, step.time_us, kind, action, is_unconverged))
-                booted.discard(vm_id)
+                outages.append(EndedOutage(vm.id, start_us, step.time_us, kind, action, vm.is_unconverged))
+                booted.discard(vm.id)
             before = step.state
         return tuple(outages)
 

@@ -94,12 +94,11 @@ class _Tally:
         outages_us = self.planned_outages_us if is_planned else self.outages_us
         outages_us[vm_id] = max(end_us - start_us, outages_us.get(vm_id, 0))
 
-    def note_migration_pause(self, before: ClusterState, vm_id: str, length_us: int) -> None:
+    def note_migration_pause(self, before: ClusterState, vm: VmState, length_us: int) -> None:
         """Note the part that a live migration has in a VM's outage, which ends after the state ``before``."""
-        vm = before.vm(vm_id)
         if vm.is_unconverged:
-            self.unconverged[vm_id] = None
-        move = before.procedure_of(vm_id) if vm.condition is VmCondition.PAUSED else None
+            self.unconverged[vm.id] = None
+        move = before.procedure_of(vm.id) if vm.condition is VmCondition.PAUSED else None
         if move is not None and move.kind is ProcedureKind.LIVE:
             self.live_pause_us = max(self.live_pause_us, length_us)
 
@@ -268,8 +267,9 @@ class _Tally:
 class _OpenActions:
     """The tallies of the actions that are under way. It passes each step, move and outage to the right one."""
 
-    def __init__(self, blame: Counterfactuals) -> None:
+    def __init__(self, blame: Counterfactuals, start: ClusterState) -> None:
         self._blame = blame
+        self._vm_index = {vm.id: place for place, vm in enumerate(start.vms)}
         self.tallies: dict[int, _Tally] = {}
         self._crashes: dict[str, Step] = {}
         """The last crash of each VM."""
@@ -293,7 +293,7 @@ class _OpenActions:
         if step.state.vms is not before.vms:
             self._note_outages(before, step)
         if step.kind is StepKind.VM_BOOTING:
-            self._note_boot(step.state.vm(step.subject), step.action)
+            self._note_boot(step.state.vms[self._vm_index[step.subject]], step.action)
         for moved in _new_moves(before.moved, step.state.moved):
             # A planned failover is given up only when another failover takes its crashed VM over.
             reason = self._crashes.get(moved.vm, step) if step.kind is StepKind.FAILOVER_STARTED else step
@@ -317,13 +317,13 @@ class _OpenActions:
                 self.tallies[procedure.action].clock.note_interruption(step.time_us)
 
     def _note_outages(self, before: ClusterState, step: Step) -> None:
-        for vm_id, start_us, recorded in outages_ending(before.vms, step.state.vms, step.action):
-            cause = self._blame.cause_of((vm_id, start_us), recorded)
-            booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
-            for tally in (*self._reporting(vm_id, cause, step.action), *booting):
-                tally.note_outage(vm_id, start_us, step.time_us)
-                tally.note_migration_pause(before, vm_id, step.time_us - start_us)
-            self._crashed_by.pop(vm_id, None)
+        for vm, start_us, recorded in outages_ending(before.vms, step.state.vms, step.action):
+            cause = self._blame.cause_of((vm.id, start_us), recorded)
+            booting = (tally for tally in self.tallies.values() if vm.id in tally.booting)
+            for tally in (*self._reporting(vm.id, cause, step.action), *booting):
+                tally.note_outage(vm.id, start_us, step.time_us)
+                tally.note_migration_pause(before, vm, step.time_us - start_us)
+            self._crashed_by.pop(vm.id, None)
 
     def _note_crashes(self, before: ClusterState, step: Step) -> None:
         for place in changed_places(before.vms, step.state.vms):
@@ -382,7 +382,7 @@ def results_of(
         return []
     results: dict[int, ActionResult] = {}
     blame = Counterfactuals(spans, replay)
-    under_way = _OpenActions(blame)
+    under_way = _OpenActions(blame, start)
     begun = done
     first = spans[done].first_step
     state = steps[first - 1].state if first else start

@@ -27,7 +27,7 @@ from designer.base.texts import (
     with_label,
 )
 from designer.drawing.graphics.ink import Role
-from designer.film.if_fails.outlook import KINDS, Outlook
+from designer.film.if_fails.outlook import KINDS, Lookout, Outlook
 from designer.film.if_fails.trial import RecoveryMode, TrialResult
 from designer.film.lanes import AS_DESIGNED, ProtectionLevel
 from designer.infrastructure.storage.racks import SiteText, worded_for
@@ -49,9 +49,9 @@ _KIND_NAMES: dict[FailureKind, Message | SiteText] = {
 _REDUCED = msg("This ends worse than in the healthy design.")
 
 
-def outlook_cards(design: Design, outlook: Outlook, designed: Outlook) -> tuple[OverviewAnswer, ...]:
-    """Return a card for a node, a site, a link and an array. ``designed`` is the outlook before the first action."""
-    return tuple(_card(design, outlook, designed, kind) for kind in KINDS)
+def outlook_cards(lookout: Lookout, outlook: Outlook) -> tuple[OverviewAnswer, ...]:
+    """Return a card for a node, a site, a link and an array, for one of the lookout's outlooks."""
+    return tuple(_card(lookout, outlook, kind) for kind in KINDS)
 
 
 def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
@@ -81,7 +81,8 @@ def worse_texts(design: Design, outlook: Outlook) -> tuple[Message, ...]:
     return tuple(with_aside(label, note) for label, note in worded)
 
 
-def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind) -> OverviewAnswer:
+def _card(lookout: Lookout, outlook: Outlook, kind: FailureKind) -> OverviewAnswer:
+    design = lookout.design
     result = outlook.on_card(kind)
     if result is None:
         return _NOTHING_LEFT
@@ -91,12 +92,20 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
     card = OverviewAnswer(_label(design, result), reason, _note(design, result), _tone(design, result), result.event)
     if outlook.are_vms_down and _changes_nothing(result):
         return OverviewAnswer(msg("No further impact"), event, event=result.event)
-    usual = designed.on_card(kind)
-    if is_reduced or usual is None or _outline(usual) != _outline(result):
+    if is_reduced:
         return card
     # Design also judges the targets and the services, and the same outcome must not get two names or two colours.
-    assessed = failure_answer(design, kind, single_effects(design).worst_on_card(kind), with_time=False)
-    return card if assessed.tone is None else replace(card, text=assessed.text, tone=assessed.tone)
+    worst = single_effects(design).worst_on_card(kind)
+    assessed = failure_answer(design, kind, worst, with_time=False)
+    if worst is None or assessed.tone is None or (assessed.text, assessed.tone) == (card.text, card.tone):
+        return card
+    count, usual_count = len(result.restarted), worst.gravest.on_site_count
+    are_both_counts = (card.text, assessed.text) == (on_site_label(design, count), on_site_label(design, usual_count))
+    if are_both_counts and count != usual_count:  # plainly another outcome, so no failure needs to be played
+        return card
+    usual = lookout.designed_on_card(kind)
+    is_same_outcome = usual is not None and _outline(usual) == _outline(result)
+    return replace(card, text=assessed.text, tone=assessed.tone) if is_same_outcome else card
 
 
 def _changes_nothing(result: TrialResult) -> bool:

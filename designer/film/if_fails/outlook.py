@@ -7,19 +7,19 @@ no failure of a node did before.
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from copy import replace
 
 from msgspec import Struct
 
-from designer.assessment.effects import CONNECTION_KINDS, FailureKind, single_losses
+from designer.assessment.effects import CONNECTION_KINDS, FailureKind
 from designer.base.lazy import cached_property
 from designer.engine.simulation import Simulation
 from designer.engine.status.run_status import RunStatus, status_of
-from designer.film.failed_parts import FailedParts
-from designer.film.if_fails.trial import TrialResult, aftermath_without_failure, try_failure
+from designer.film.if_fails.healthy_trials import HealthyTrials
+from designer.film.if_fails.trial import TrialResult, aftermath_without_failure, try_failure, working_parts
 from designer.model.design import Design
 from designer.model.scenario import USUAL_START_MIN, Action
-from designer.resilience.cluster.fault_syntax import Loss, LossKind
 
 KINDS = (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK, FailureKind.ARRAY)
 """The kinds of failure that have a card."""
@@ -78,14 +78,23 @@ class Lookout:
     ) -> None:
         self.design, self.begins_at_min, self._on_trial = design, begins_at_min, on_trial
         self._simulation: Simulation | None = None
+        self._healthy: HealthyTrials | None = None
 
     def _new_simulation(self) -> Simulation:
         return Simulation(self.design, self.begins_at_min, checks_invariants=False)
 
-    @cached_property
+    @property
     def designed(self) -> Outlook:
         """The outlook before the first action."""
-        results = self._try_all(self._new_simulation())
+        return self._designed_for(tuple(FailureKind))
+
+    def designed_on_card(self, kind: FailureKind) -> TrialResult | None:
+        """Return what the card of this kind shows before the first action, without playing the other cards' failures."""
+        return self._designed_for([other for other in FailureKind if _ON_CARD.get(other, other) is kind]).on_card(kind)
+
+    def _designed_for(self, kinds: Sequence[FailureKind]) -> Outlook:
+        with self._healthy_trials() as healthy:
+            results = healthy.results(kinds)
         return Outlook(results, results)
 
     def after(self, actions: Sequence[Action]) -> Outlook:
@@ -107,13 +116,12 @@ class Lookout:
         anyway = aftermath_without_failure(simulation)
         effects = tuple(result.own_effect(anyway) for result in results)
         status = status_of(self.design, simulation.state)
-        worse = [effect for effect in effects if self._is_worse(effect, status)]
-        if not worse:
-            # Where things end badly without a further failure, they do so with any, and that is not as designed.
-            worse = [effect for effect, result in zip(effects, results, strict=True) if self._is_worse(result, status)]
+        # Where things end badly without a further failure, they do so with any, and that is not as designed.
+        places = self._worse_among(effects, status) or self._worse_among(results, status)
+        worse = tuple(effects[place] for place in places)
         are_vms_down = bool(anyway.down or anyway.revived)
         has_outage = are_vms_down and bool(simulation.timeline().left_down)
-        return Outlook(results, effects, tuple(worse), are_vms_down, has_outage, status.running_count > 0)
+        return Outlook(results, effects, worse, are_vms_down, has_outage, status.running_count > 0)
 
     @cached_property
     def _designed_unprotected(self) -> frozenset[str]:
@@ -121,41 +129,52 @@ class Lookout:
 
     def _try_all(self, simulation: Simulation) -> tuple[TrialResult, ...]:
         results: list[TrialResult] = []
-        for loss, kind in _working_parts(simulation):
+        for loss, kind in working_parts(simulation):
             self._on_trial()
             results += try_failure(simulation, loss, kind)
         return tuple(results)
 
-    def _is_worse(self, result: TrialResult, status: RunStatus) -> bool:
-        designed = [other for other in self.designed.results if other.kind is result.kind]
-        is_newly_manual = result.needs_administrator and not any(other.needs_administrator for other in designed)
-        is_newly_lossy = result.loses_data and not any(other.loses_data for other in designed)
+    @contextmanager
+    def _healthy_trials(self) -> Iterator[HealthyTrials]:
+        """Lend the trials of the healthy design. They are kept only if nothing has interrupted them."""
+        healthy, self._healthy = self._healthy, None
+        healthy = healthy or HealthyTrials(self._new_simulation(), self._on_trial)
+        yield healthy
+        self._healthy = healthy
+
+    def _worse_among(self, results: Sequence[TrialResult], status: RunStatus) -> list[int]:
+        """Return the positions of the results that are worse than the healthy design's."""
+        # The gravest come first: the healthy failure that matches one of them usually matches the milder ones too.
+        places = sorted(range(len(results)), key=lambda place: results[place].gravity, reverse=True)
+        with self._healthy_trials() as healthy:
+            return sorted(place for place in places if self._is_worse(results[place], healthy, status))
+
+    def _is_worse(self, result: TrialResult, healthy: HealthyTrials, status: RunStatus) -> bool:
+        if result.loses_data and not any(other.loses_data for other in healthy.like(result)):
+            return True
         is_behind = result.loses_changes and not self._designed_unprotected.issuperset(status.unprotected)
-        if is_newly_lossy or is_behind or self._interrupts_more(result, designed, status):
+        if is_behind or _interrupts_more(result, healthy, status):
             return True
-        most_down = max((other.down_count for other in designed), default=0)
+        if result.down_count and all(other.down_count < result.down_count for other in healthy.like(result)):
+            return True
         # An administrator who brings back VMs that the design leaves down has made nothing worse.
-        return result.down_count > most_down or (is_newly_manual and result.down_count == most_down)
-
-    def _interrupts_more(self, result: TrialResult, designed: Sequence[TrialResult], status: RunStatus) -> bool:
-        """Whether it stops or restarts noticeably more VMs than any of the ``designed`` failures.
-
-        A VM that has moved shares the fate of its new node, so it counts only if many have moved into harm's way.
-        """
-        most_stopped = max((len(other.stopped) for other in designed), default=0)
-        if not most_stopped and len(result.stopped) > max(1, _FEW_VMS_SHARE * status.vm_count):
-            return True
-        stopped_at_home = result.stopped.difference(status.away)
-        restarted_at_home = result.restarted.difference(status.away)
-        is_newly_restarting = bool(restarted_at_home) and not any(
-            other.restarted or other.down_count for other in designed
+        return result.needs_administrator and not any(
+            other.needs_administrator or other.down_count > result.down_count for other in healthy.like(result)
         )
-        return len(stopped_at_home) > most_stopped or is_newly_restarting
 
 
-def _working_parts(simulation: Simulation) -> Iterator[tuple[Loss, FailureKind]]:
-    """Yield the single failures that can still happen. The site of the witness counts as a site."""
-    failed = FailedParts(simulation.design, simulation.state)
-    for loss, designed_kind in single_losses(simulation.design).items():
-        if failed.can_fail(loss):
-            yield loss, FailureKind.SITE if loss.kind is LossKind.SITE else designed_kind
+def _interrupts_more(result: TrialResult, healthy: HealthyTrials, status: RunStatus) -> bool:
+    """Whether it stops or restarts noticeably more VMs than any failure of its kind in the healthy design.
+
+    A VM that has moved shares the fate of its new node, so it counts only if many have moved into harm's way.
+    """
+    stopped_at_home = result.stopped.difference(status.away)
+    if not result.stopped or healthy.has_example_of_crashes(result, len(stopped_at_home) or 1):
+        return False
+    stops_many = len(result.stopped) > max(1, _FEW_VMS_SHARE * status.vm_count)
+    if stops_many and not any(other.stopped for other in healthy.like(result)):
+        return True
+    if stopped_at_home and all(len(other.stopped) < len(stopped_at_home) for other in healthy.like(result)):
+        return True
+    restarted_at_home = result.restarted.difference(status.away)
+    return bool(restarted_at_home) and not any(other.restarted or other.down_count for other in healthy.like(result))

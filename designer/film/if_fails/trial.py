@@ -14,22 +14,25 @@ from itertools import pairwise
 
 from msgspec import Struct
 
-from designer.assessment.effects import FailureKind
+from designer.assessment.effects import FailureKind, single_losses
 from designer.engine.backup.job import usable_backups
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState, VmData
+from designer.engine.kernel.state import ClusterState, VmCondition, VmData
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.tracking.differences import changed_places
 from designer.engine.sequence.manual_start import configured_off_in
 from designer.engine.simulation import Simulation
-from designer.film.failed_parts import without_working_copy
+from designer.film.failed_parts import FailedParts, without_working_copy
 from designer.film.replay import recover
 from designer.infrastructure.backup.plan import backup_plan
 from designer.infrastructure.storage.failover_table import CopyAge
 from designer.model.array import PairState
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, format_target
+from designer.resilience.failover.options import is_started_by_hand
 
 
 class RecoveryMode(StrEnum):
@@ -134,14 +137,49 @@ def aftermath_without_failure(simulation: Simulation) -> Aftermath:
     return _aftermath(simulation, recover(branch, branch.timeline()))
 
 
-def try_failure(simulation: Simulation, loss: Loss, kind: FailureKind) -> list[TrialResult]:
-    """Play the failure on a branch of the run, and return its result.
+def working_parts(simulation: Simulation) -> Iterator[tuple[Loss, FailureKind]]:
+    """Yield the single failures that can still happen. The site of the witness counts as a site."""
+    failed = FailedParts(simulation.design, simulation.state)
+    for loss, designed_kind in single_losses(simulation.design).items():
+        if failed.can_fail(loss):
+            yield loss, FailureKind.SITE if loss.kind is LossKind.SITE else designed_kind
+
+
+def try_failure(simulation: Simulation, loss: Loss, kind: FailureKind) -> Iterator[TrialResult]:
+    """Play the failure on a branch of the run, and yield its result.
 
     If it starts a race for the witness whose other ending is worse, the result of that ending follows.
     """
     usual, rivals = _play(simulation, loss, kind, winner=None)
-    others = (_play(simulation, loss, kind, winner=site_id)[0] for site_id in rivals)
-    return [usual, *(other for other in others if other.gravity > usual.gravity)]
+    yield usual
+    for site_id in rivals:
+        other, _ = _play(simulation, loss, kind, winner=site_id)
+        if other.gravity > usual.gravity:
+            yield other
+
+
+def crashes_at_least(simulation: Simulation, loss: Loss, count: int) -> bool:
+    """Whether the failure crashes so many VMs before the first one boots. It is played only until that is known.
+
+    Each of these VMs is among the ``stopped`` ones of its result, and is either restarted or left down.
+    """
+    design, branch = simulation.design, simulation.branch()
+    failure = Action(kind=ActionKind.FAIL, target=_event(loss, None))
+    before = simulation.state.vms
+    ran = {vm.id for vm in before if vm.down_since_us is None}
+    crashed = set()
+    for step in branch.steps_of(branch.entries_of(Scenario(id="trial", name="trial", sequence=(failure,)))):
+        if step.kind is StepKind.VM_BOOTING:
+            break
+        for place in changed_places(before, step.state.vms):
+            vm = step.state.vms[place]
+            has_crashed = vm.condition is VmCondition.FAILED and vm.id in ran
+            if has_crashed and not is_started_by_hand(design, design.vm(vm.id)):
+                crashed.add(vm.id)
+        if len(crashed) >= count:
+            return True
+        before = step.state.vms
+    return False
 
 
 def _event(loss: Loss, winner: str | None) -> str:

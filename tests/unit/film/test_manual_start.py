@@ -59,7 +59,7 @@ def test_the_card_and_the_matrix_call_it_a_manual_failover():
 
     outlook = lookout.after([do("fail link:san-p1")])
 
-    card = outlook_cards(design, outlook, lookout.designed)[KINDS.index(FailureKind.ARRAY)]
+    card = outlook_cards(lookout, outlook)[KINDS.index(FailureKind.ARRAY)]
     assert (str(card.text), outlook.worst(FailureKind.ARRAY).down_count) == ("Manual failover", 0)
     verdict = row(design, "link:san-p1>array:array-p").verdict
     assert (verdict.outcome in MANUAL, verdict.not_started) == (True, ())

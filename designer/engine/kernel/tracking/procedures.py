@@ -4,6 +4,7 @@ from bisect import bisect_left, insort
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import chain
+from operator import attrgetter
 
 from designer.engine.kernel.state import Act, ClusterState, Procedure, ProcedureKind
 from designer.engine.kernel.tracking.differences import exchanged
@@ -18,6 +19,7 @@ MOVING_NO_VM = frozenset(
         ProcedureKind.VOLUME,
     }
 )
+_course_of = attrgetter("kind", "subject", "source", "target")
 
 
 class ProcedureIndex:
@@ -35,6 +37,7 @@ class ProcedureIndex:
         self._by_pair: defaultdict[str, set[int]] = defaultdict(set)
         self._by_trigger: defaultdict[str | None, set[int]] = defaultdict(set)
         self._by_act: defaultdict[Act, set[int]] = defaultdict(set)
+        self._changed_subjects: set[str] = set()
 
     def numbered(self, state: ClusterState, serial: int) -> Procedure | None:
         if state.procedures is not self._procedures:
@@ -79,11 +82,17 @@ class ProcedureIndex:
         self._follow(state)
         return self._by_subject.keys()
 
+    def take_changed_subjects(self, state: ClusterState) -> set[str]:
+        """Return the subjects whose procedures have come, gone or changed their course since the last call."""
+        self._follow(state)
+        changed, self._changed_subjects = self._changed_subjects, set()
+        return changed
+
     def edited(self, state: ClusterState, serial: int, new: Procedure | None) -> Sequence[Procedure]:
         """Return the state's procedures after adding, replacing or removing the one with this serial number."""
         old = self.numbered(state, serial)
         place = bisect_left(self._serials, serial)
-        if old and new and (old.stages is new.stages and old.kind is new.kind and old.subject == new.subject):
+        if old and new and old.stages is new.stages and _course_of(old) == _course_of(new):
             self._by_serial[serial] = new
             self._file_stage(old, set.discard)
             self._file_stage(new, set.add)
@@ -118,6 +127,7 @@ class ProcedureIndex:
             change(self._by_pair[pair_id], procedure.serial)
         change(self._by_subject.setdefault(procedure.subject, set()), procedure.serial)
         change(self._by_kind[procedure.kind], procedure.serial)
+        self._changed_subjects.add(procedure.subject)
         self._file_stage(procedure, change)
 
     def _file_stage(self, procedure: Procedure, change: Callable[[set[int], int], None]) -> None:

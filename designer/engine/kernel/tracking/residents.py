@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, Procedure, VmCondition, VmState
-from designer.engine.kernel.tracking.differences import GroupIndex, changed_places, exchanged
+from designer.engine.kernel.tracking.differences import GroupIndex, changed_places
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.model.design import Design
 from designer.resilience.cluster.admission import held_at_least_mib
@@ -30,7 +30,10 @@ class Occupancy:
 
 
 class Residents:
-    """Looks up where the VMs of any state are, fastest if it differs little from the last one asked about."""
+    """Looks up where the VMs of any state are, fastest if it differs little from the last one asked about.
+
+    Each lookup is brought up to date only when it is asked, so a VM that moves and returns in between costs it little.
+    """
 
     def __init__(self, design: Design, procedures: ProcedureIndex) -> None:
         self._procedure_index = procedures
@@ -42,22 +45,30 @@ class Residents:
         self._by_condition: GroupIndex[VmState] = GroupIndex(lambda vm: vm.condition)
         self._present, self._load = Occupancy(design), Occupancy(design)
         self._unattended: set[int] = set()
-        self._stale = set(self._index.values())
-        """The VMs that have moved since ``_load`` and ``_unattended`` were brought up to date."""
+        # The VMs that have changed since each of these three was brought up to date
+        self._stale_present: set[int] = set()
+        self._stale_load = set(self._index.values())
+        self._stale_unattended = set(self._index.values())
 
     def on(self, state: ClusterState, node_id: str) -> list[VmState]:
         """Return the VMs on the node, in design order."""
-        self._follow(state)
-        return [state.vms[place] for place in sorted(self._present.places[node_id])]
+        return [state.vms[place] for place in sorted(self._presence(state).places[node_id])]
 
     def held_mib(self, state: ClusterState, node_id: str) -> int:
         """Return the least memory that the VMs on the node hold."""
-        self._follow(state)
-        return self._present.held_mib[node_id]
+        return self._presence(state).held_mib[node_id]
 
     def unattended(self, state: ClusterState) -> list[VmState]:
         """Return the VMs that are off and have no procedure, in design order."""
         self._follow_procedures(state)
+        busy = self._procedure_index.subjects(state)
+        while self._stale_unattended:
+            place = self._stale_unattended.pop()
+            vm_id, node_id = self._places[place]
+            if node_id is None and vm_id not in busy:
+                self._unattended.add(place)
+            else:
+                self._unattended.discard(place)
         return [state.vms[place] for place in sorted(self._unattended)]
 
     def paused(self, state: ClusterState) -> list[VmState]:
@@ -74,32 +85,41 @@ class Residents:
     def load(self, state: ClusterState) -> Occupancy:
         """Return the VMs on each node or about to arrive there, as a view that holds until the next question."""
         self._follow_procedures(state)
+        while self._stale_load:
+            place = self._stale_load.pop()
+            vm_id, node_id = self._places[place]
+            procedure = self._procedure_index.of(state, vm_id)
+            node_ids = {node_id, *self._procedure_index.destinations_of(state, vm_id)}
+            if procedure is not None and procedure.is_preemption:
+                node_ids.discard(procedure.source)  # its memory there is promised to other VMs
+            self._load.assign(place, node_ids)
         return self._load
+
+    def _presence(self, state: ClusterState) -> Occupancy:
+        self._follow(state)
+        while self._stale_present:
+            place = self._stale_present.pop()
+            _, node_id = self._places[place]
+            self._present.assign(place, (node_id,))
+        return self._present
 
     def _follow(self, state: ClusterState) -> None:
         for place in changed_places(self._vms, state.vms) if self._vms else range(len(state.vms)):
             vm = state.vms[place]
             node_id = vm.node if vm.condition in ON_A_NODE else None
             if node_id != self._places[place][1]:
-                self._present.assign(place, (node_id,))
-                self._stale.add(place)
                 self._places[place], self._placement = (vm.id, node_id), None
+                self._stale_present.add(place)
+                self._stale_load.add(place)
+                self._stale_unattended.add(place)
         self._vms = state.vms
 
     def _follow_procedures(self, state: ClusterState) -> None:
         if state.vms is not self._vms:
             self._follow(state)
         if state.procedures is not self._procedures:
-            gone, come = exchanged(self._procedures, state.procedures)
-            subjects = (procedure.subject for procedure in (*gone, *come))
-            self._stale.update(self._index[subject] for subject in subjects if subject in self._index)
+            subjects = self._procedure_index.take_changed_subjects(state)
+            places = [self._index[subject] for subject in subjects if subject in self._index]
+            self._stale_load.update(places)
+            self._stale_unattended.update(places)
             self._procedures = state.procedures
-        while self._stale:
-            vm_id, node_id = self._places[place := self._stale.pop()]
-            procedure = self._procedure_index.of(state, vm_id)
-            node_ids = {node_id, *self._procedure_index.destinations_of(state, vm_id)}
-            if procedure is not None and procedure.is_preemption:
-                node_ids.discard(procedure.source)  # its memory there is promised to other VMs
-            self._load.assign(place, node_ids)
-            is_unattended = node_id is None and procedure is None
-            (self._unattended.add if is_unattended else self._unattended.discard)(place)

@@ -45,7 +45,12 @@ class StorageAnswers:
         self._placed: Case | None = None
         self._replicating: frozenset[str] | None = None
         self._answers: dict[int, dict[Hashable, Any]] = {}
-        self._surveys: dict[Hashable, tuple[set[int], dict[int, Any]]] = {}
+        self._surveys: dict[Hashable, dict[Hashable, Any]] = {}
+        """The answers to each question, by situation."""
+        self._situations: dict[int, Hashable] = {}
+        self._places_by_situation: dict[Hashable, set[int]] = {}
+        self._unfiled = set(range(len(design.vms)))
+        """The VMs whose situation may have changed since the last survey."""
 
     def case(self, state: ClusterState) -> Case:
         """Return the case without the placement of the VMs. It outlasts their moves, and so do its caches."""
@@ -87,26 +92,32 @@ class StorageAnswers:
     ) -> dict[str, Answer]:
         """Ask about every VM, and return the answers other than None by VM id, in design order.
 
-        Of the VMs that are in the same condition on one node, and whose LUNs are alike, only the first is asked about.
+        VMs that are in the same condition on one node, and whose LUNs are alike, are in the same *situation*. Only one
+        of them is asked about.
         """
         self._follow(state)
-        if question not in self._surveys:
-            self._surveys[question] = (set(range(len(state.vms))), {})
-        stale, answers = self._surveys[question]
-        by_situation: dict[Hashable, Answer | None] = {}
-        for place in stale:
+        self._file_situations(state)
+        known = self._surveys.setdefault(question, {})
+        answers: dict[int, Answer] = {}
+        for situation, places in self._places_by_situation.items():
+            if situation not in known:
+                known[situation] = ask(state.vms[min(places)])
+            if known[situation] is not None:
+                answers |= dict.fromkeys(places, known[situation])
+        return {state.vms[place].id: answers[place] for place in sorted(answers)}
+
+    def _file_situations(self, state: ClusterState) -> None:
+        for place in self._unfiled:
+            if (former := self._situations.get(place)) is not None:
+                self._places_by_situation[former].remove(place)
+                if not self._places_by_situation[former]:
+                    del self._places_by_situation[former]
             vm = state.vms[place]
             is_clustered, lun_ids = self._storage_of_vm[place]
             situation = vm.node, vm.condition, vm.through, is_clustered, *map(self._lun_states.get, lun_ids)
-            if situation not in by_situation:
-                by_situation[situation] = ask(vm)
-            answer = by_situation[situation]
-            if answer is None:
-                answers.pop(place, None)
-            else:
-                answers[place] = answer
-        stale.clear()
-        return {state.vms[place].id: answers[place] for place in sorted(answers)}
+            self._situations[place] = situation
+            self._places_by_situation.setdefault(situation, set()).add(place)
+        self._unfiled.clear()
 
     def _follow(self, state: ClusterState) -> None:
         """Forget the answers that this state may change."""
@@ -140,5 +151,4 @@ class StorageAnswers:
     def _forget(self, places: Iterable[int]) -> None:
         for place in places:
             self._answers.pop(place, None)
-            for stale, _ in self._surveys.values():
-                stale.add(place)
+            self._unfiled.add(place)

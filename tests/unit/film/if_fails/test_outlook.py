@@ -51,7 +51,7 @@ def outlook_after(design_id, *lines):
 
 def cards_after(design, *lines):
     lookout = Lookout(design)
-    cards = outlook_cards(design, lookout.after(sequence(*lines).sequence), lookout.designed)
+    cards = outlook_cards(lookout, lookout.after(sequence(*lines).sequence))
     return [(str(card.text), str(card.note or "")) for card in cards]
 
 
@@ -112,9 +112,10 @@ def test_a_failure_is_not_charged_with_the_changes_that_the_recovery_loses_anywa
 
 def test_the_card_of_the_links_shows_a_hosts_link_to_its_array_as_design_does():
     design = sample_project("article").design("two-plus-one")
-    designed = Lookout(design).designed
+    lookout = Lookout(design)
+    designed = lookout.designed
 
-    _, _, card, _ = outlook_cards(design, designed, designed)
+    _, _, card, _ = outlook_cards(lookout, designed)
 
     assert card.event == if_this_fails(design)[2].event == "link:san-p1"
 

@@ -48,8 +48,7 @@ class OutlookRunner:
                 outlook = lookout.after(order.actions)
             else:  # the trials share its caches, which an interruption would damage
                 outlook = run_uninterrupted(partial(lookout.at_end_of, played))
-            design = lookout.design
-            return LineOutlook(outlook_cards(design, outlook, lookout.designed), protection_level(design, outlook))
+            return LineOutlook(outlook_cards(lookout, outlook), protection_level(lookout.design, outlook))
         finally:
             self._kept.append(lookout)
 
