@@ -89,7 +89,7 @@ class Lookout:
         return self._designed_for(tuple(FailureKind))
 
     def designed_on_card(self, kind: FailureKind) -> TrialResult | None:
-        """Return what the card of this kind shows before the first action, without playing the other cards' failures."""
+        """Return what this kind's card shows before the first action, without playing the other cards' failures."""
         return self._designed_for([other for other in FailureKind if _ON_CARD.get(other, other) is kind]).on_card(kind)
 
     def _designed_for(self, kinds: Sequence[FailureKind]) -> Outlook:

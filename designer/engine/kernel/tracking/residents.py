@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, Procedure, VmCondition, VmState
-from designer.engine.kernel.tracking.differences import GroupIndex, changed_places
+from designer.engine.kernel.tracking.differences import changed_places
 from designer.engine.kernel.tracking.procedures import ProcedureIndex
 from designer.model.design import Design
 from designer.resilience.cluster.admission import held_at_least_mib
@@ -42,7 +42,7 @@ class Residents:
         self._procedures: Sequence[Procedure] = ()
         self._places: list[tuple[str, str | None]] = [(vm.id, None) for vm in design.vms]
         self._placement: tuple[tuple[str, str | None], ...] | None = None
-        self._by_condition: GroupIndex[VmState] = GroupIndex(lambda vm: vm.condition)
+        self._paused: set[int] = set()
         self._present, self._load = Occupancy(design), Occupancy(design)
         self._unattended: set[int] = set()
         # The VMs that have changed since each of these three was brought up to date
@@ -73,7 +73,8 @@ class Residents:
 
     def paused(self, state: ClusterState) -> list[VmState]:
         """Return the VMs in the PausedCritical state, in design order."""
-        return self._by_condition.select(state.vms, VmCondition.PAUSED_CRITICAL)
+        self._follow(state)
+        return [state.vms[place] for place in sorted(self._paused)]
 
     def placement(self, state: ClusterState) -> tuple[tuple[str, str | None], ...]:
         """Return each VM with its node, or with None if it is off. It is the same object until a VM moves."""
@@ -106,6 +107,10 @@ class Residents:
     def _follow(self, state: ClusterState) -> None:
         for place in changed_places(self._vms, state.vms) if self._vms else range(len(state.vms)):
             vm = state.vms[place]
+            if vm.condition is VmCondition.PAUSED_CRITICAL:
+                self._paused.add(place)
+            else:
+                self._paused.discard(place)
             node_id = vm.node if vm.condition in ON_A_NODE else None
             if node_id != self._places[place][1]:
                 self._places[place], self._placement = (vm.id, node_id), None

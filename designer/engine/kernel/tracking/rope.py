@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, chain
 from typing import overload
 
-CHUNK_LENGTH = 64
+CHUNK_LENGTH = 32
 """A collection up to this length is a plain tuple."""
 
 

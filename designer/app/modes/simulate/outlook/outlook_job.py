@@ -1,6 +1,7 @@
 """The background job of "If this fails now". It imports no widgets, so that it can run in a worker process."""
 
 from collections import deque
+from copy import replace
 from functools import partial
 
 from msgspec import Struct
@@ -69,4 +70,6 @@ _OUTLOOK_RUNNER = OutlookRunner()
 def answer_in_worker(order: OutlookOrder) -> LineOutlook:
     """Answer an order in a worker process. If that process has just played the scenario, its run is reused."""
     played = WORKER_RUNNER.simulation_of(order.design, order.begins_at_min, order.actions) if order.actions else None
+    if played is not None:
+        order = replace(order, design=played.design)  # an equal design, whose caches are filled
     return _OUTLOOK_RUNNER.answer(order, played)

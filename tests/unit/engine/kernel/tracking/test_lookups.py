@@ -76,6 +76,7 @@ def test_lookups_agree_with_a_scan_forwards_and_at_random(history):
         assert plan.residents.unattended(state) == [
             vm for vm in state.vms if vm.condition not in ON_A_NODE and state.procedure_of(vm.id) is None
         ]
+        assert plan.residents.paused(state) == [vm for vm in state.vms if vm.condition is VmCondition.PAUSED_CRITICAL]
         assert all(index.of(state, vm.id) is state.procedure_of(vm.id) for vm in state.vms)
         assert queries.without_storage(plan, state) == tuple(
             vm.id for vm in running if not keeps_storage(case, plan.vms[vm.id], plan.nodes[vm.node])
