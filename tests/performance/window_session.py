@@ -24,7 +24,7 @@ from designer.app.services.preferences import Theme
 from designer.app.window.shell import Shell
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.variants import RecommendDesign
-from designer.model.scenario import Action, ActionKind
+from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 
 _TURN_MS = 15
 _REST_S = 1.2
@@ -195,12 +195,8 @@ class Waiter(QTimer):
         return self._pages.document.is_current
 
     def _play_patch_night(self):
-        from designer.app.modes.simulate.scenarios.scenario_titles import generated_scenarios  # noqa: PLC0415 - as late as in the program
-
-        offers = generated_scenarios(self._workspace.controller.design)
-        self._pages.simulate.run_scenario(
-            next(offer.scenario for offer in offers if offer.scenario.name == "patch-night")
-        )
+        name = ScenarioName.PATCH_NIGHT
+        self._pages.simulate.run_scenario(Scenario(id="run", name=name.value, from_runbook=name))
 
 
 def _click(label):
