@@ -53,7 +53,7 @@ class EarlyResult(Struct, frozen=True):
 
     label: str
     is_new: bool
-    storage: Message
+    storage: Message | str
     hardware: Message
     targets: Message
     conditions: tuple[Message, ...]

@@ -133,7 +133,7 @@ class ProposalPage(QWidget):
         card.add_verdict(None, result.targets, [result.cost] if result.cost else [])
         return card
 
-    def _equipment_text(self, storage: Message, hardware: Message) -> str:
+    def _equipment_text(self, storage: Message | str, hardware: Message) -> str:
         return " · ".join(map(self._context.text, (storage, hardware)))
 
     def _show_outcome(self, outcome: JobOutcome[ProposalPreview]) -> None:
