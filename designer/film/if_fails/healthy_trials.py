@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Iterator
 
 from designer.assessment.effects import FailureKind
 from designer.engine.simulation import Simulation
-from designer.film.if_fails.trial import TrialResult, crashes_at_least, try_failure, working_parts
+from designer.film.if_fails.trial import TrialResult, stops_at_least, try_failure, working_parts
 from designer.resilience.cluster.fault_syntax import Loss
 
 
@@ -23,8 +23,8 @@ class HealthyTrials:
         self._kinds = dict(working_parts(simulation))
         self._played: dict[Loss, list[TrialResult]] = {loss: [] for loss in self._kinds}
         self._unplayed = {loss: try_failure(simulation, loss, kind) for loss, kind in self._kinds.items()}
-        self._crashed_counts = Counter[FailureKind]()
-        """How many VMs some failure of each kind is known to crash."""
+        self._stopped_counts = Counter[tuple[FailureKind, bool]]()
+        """How many VMs some failure of each kind is known to stop, by a crash or in any way."""
 
     def results(self, kinds: Collection[FailureKind]) -> tuple[TrialResult, ...]:
         """Return the results of all failures of these kinds."""
@@ -49,13 +49,17 @@ class HealthyTrials:
                 self._played[loss].append(other)
                 yield other
 
-    def has_example_of_crashes(self, result: TrialResult, count: int) -> bool:
-        """Whether some failure of this result's kind is quickly seen to crash so many VMs. If not, one still may."""
-        if count <= self._crashed_counts[result.kind]:
+    def has_example(self, result: TrialResult, count: int) -> bool:
+        """Whether some failure of this result's kind is quickly seen to stop so many VMs. If not, one still may.
+
+        If the result restarts VMs, those of the example must crash.
+        """
+        by_crash = bool(result.restarted)
+        if count <= self._stopped_counts[result.kind, by_crash]:
             return True
         is_unplayed = self._kinds.get(result.loss) is result.kind and not self._played[result.loss]
-        if is_unplayed and crashes_at_least(self._simulation, result.loss, count):
-            self._crashed_counts[result.kind] = count
+        if is_unplayed and stops_at_least(self._simulation, result.loss, count, by_crash=by_crash):
+            self._stopped_counts[result.kind, by_crash] = count
             return True
         return False
 

@@ -169,7 +169,7 @@ def _interrupts_more(result: TrialResult, healthy: HealthyTrials, status: RunSta
     A VM that has moved shares the fate of its new node, so it counts only if many have moved into harm's way.
     """
     stopped_at_home = result.stopped.difference(status.away)
-    if not result.stopped or healthy.has_example_of_crashes(result, len(stopped_at_home) or 1):
+    if not result.stopped or healthy.has_example(result, len(stopped_at_home) or 1):
         return False
     stops_many = len(result.stopped) > max(1, _FEW_VMS_SHARE * status.vm_count)
     if stops_many and not any(other.stopped for other in healthy.like(result)):

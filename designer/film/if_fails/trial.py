@@ -158,25 +158,26 @@ def try_failure(simulation: Simulation, loss: Loss, kind: FailureKind) -> Iterat
             yield other
 
 
-def crashes_at_least(simulation: Simulation, loss: Loss, count: int) -> bool:
-    """Whether the failure crashes so many VMs before the first one boots. It is played only until that is known.
+def stops_at_least(simulation: Simulation, loss: Loss, count: int, *, by_crash: bool) -> bool:
+    """Whether the failure stops so many VMs before the first one boots. It is played only until that is known.
 
-    Each of these VMs is among the ``stopped`` ones of its result, and is either restarted or left down.
+    Each of these VMs is among the ``stopped`` ones of its result. With ``by_crash``, a pause does not count, so each is
+    also either restarted or left down.
     """
     design, branch = simulation.design, simulation.branch()
     failure = Action(kind=ActionKind.FAIL, target=_event(loss, None))
     before = simulation.state.vms
     ran = {vm.id for vm in before if vm.down_since_us is None}
-    crashed = set()
+    stopped = set()
     for step in branch.steps_of(branch.entries_of(Scenario(id="trial", name="trial", sequence=(failure,)))):
         if step.kind is StepKind.VM_BOOTING:
             break
         for place in changed_places(before, step.state.vms):
             vm = step.state.vms[place]
-            has_crashed = vm.condition is VmCondition.FAILED and vm.id in ran
-            if has_crashed and not is_started_by_hand(design, design.vm(vm.id)):
-                crashed.add(vm.id)
-        if len(crashed) >= count:
+            has_stopped = vm.condition is VmCondition.FAILED if by_crash else vm.down_since_us is not None
+            if has_stopped and vm.id in ran and not is_started_by_hand(design, design.vm(vm.id)):
+                stopped.add(vm.id)
+        if len(stopped) >= count:
             return True
         before = step.state.vms
     return False

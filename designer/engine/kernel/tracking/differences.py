@@ -51,13 +51,13 @@ def changed_places(before: Sequence[object], after: Sequence[object]) -> list[in
 
 def exchanged(before: Sequence[Procedure], after: Sequence[Procedure]) -> tuple[list[Procedure], list[Procedure]]:
     """Return the procedures that only ``before`` holds and those that only ``after`` holds, in order."""
-    if len(before) == len(after):  # mostly one is replaced, and the rest stay in their places
+    if type(before) is Rope and type(after) is Rope and before.starts != after.starts:
+        before, after = (tuple(chain.from_iterable(chunks)) for chunks in _unshared(before.chunks, after.chunks))
+    elif len(before) == len(after):  # mostly one is replaced, and the rest stay in their places
         places = changed_places(before, after)
         before, after = [before[place] for place in places], [after[place] for place in places]
         if len(places) < 2:
             return before, after
-    elif type(before) is Rope and type(after) is Rope:
-        before, after = (tuple(chain.from_iterable(chunks)) for chunks in _unshared(before.chunks, after.chunks))
     return _unshared(before, after)
 
 

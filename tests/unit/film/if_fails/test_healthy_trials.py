@@ -9,7 +9,7 @@ from designer.engine.simulation import Simulation
 from designer.film.if_fails import healthy_trials
 from designer.film.if_fails.cards import outlook_cards
 from designer.film.if_fails.outlook import Lookout
-from designer.film.if_fails.trial import crashes_at_least, try_failure, working_parts
+from designer.film.if_fails.trial import stops_at_least, try_failure, working_parts
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.ledger.designs import NAMES, design_named
@@ -60,12 +60,12 @@ def test_a_trial_that_is_interrupted_is_played_again(design, monkeypatch):
 @pytest.mark.every_case
 @pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", NAMES)
-def test_the_first_crashes_promise_no_more_than_the_whole_trial_gives(name):
+def test_the_first_steps_promise_no_more_than_the_whole_trial_gives(name):
     simulation = Simulation(design_named(name), checks_invariants=False)
 
     for loss, kind in working_parts(simulation):
         result, *_ = try_failure(simulation, loss, kind)
 
-        assert not crashes_at_least(simulation, loss, len(result.stopped) + 1), loss
+        assert not stops_at_least(simulation, loss, len(result.stopped) + 1, by_crash=False), loss
         if not (result.restarted or result.down_count):
-            assert not crashes_at_least(simulation, loss, 1), loss
+            assert not stops_at_least(simulation, loss, 1, by_crash=True), loss
