@@ -107,7 +107,7 @@ class Comparer(QObject):
             yield from self._prepare(designs, compare_job.for_recommendation, 0.3, workers)
         (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
         first_id = ranking.recommendation and ranking.recommendation.design
-        if first_id and not self._kept[first_id].are_risks_known:
+        if first_id and not self._kept[first_id].are_risks_known():
             self.ranked_without_risks.emit(ranking)
             yield from self._prepare(designs, partial(compare_job.for_risks, first_id), 0.4, workers)
             # A worker returns copies of the assessments, and the recommendation must refer to the one with the risks.

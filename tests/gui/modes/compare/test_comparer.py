@@ -85,7 +85,7 @@ def test_a_price_ranks_at_once_without_assessing(page, controller, assessed):
 
 def test_a_variant_gets_its_risks_once_it_ranks_first(page, controller):
     def with_risks():
-        return [variant.design.id for variant in page.comparison.assessments if variant.are_risks_known]
+        return [variant.design.id for variant in page.comparison.assessments if variant.are_risks_known()]
 
     assert with_risks() == [page.comparison.recommendation.design] == ["two-plus-one"]
 
