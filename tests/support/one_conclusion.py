@@ -210,7 +210,8 @@ def _rows_for(table, subject, statement):
     rows = table.of(subject)
     if "(film)" in statement.place:  # its clock runs until the last VM is back, of whichever tier
         return rows
-    words = f"{statement.row} {statement.text}" if statement.column else statement.text
+    continues_row = bool(statement.column) or statement.text.startswith("Target: ")
+    words = f"{statement.row} {statement.text}" if continues_row else statement.text
     named = [row for row in rows if row.tier is not None and plain(tier_title(row.tier)).lower() in words.lower()]
     return named or list(filter(None, [table.overall(subject)]))
 
@@ -236,7 +237,7 @@ def _own_words(facts, statement, rows):
     """Return the text without what it quotes of targets and actions, and without the other quantities."""
     text = statement.text
     for row in rows:
-        text = text.replace(f"required: {plain(row.required)}", "")
+        text = re.sub(rf"(required|Target): {re.escape(plain(row.required))}", "", text)
     for row in facts.table.rows:
         text = text.replace(plain(row.action), "")
     if "Recovery is from backup." in text:  # these VMs are off only until then, and their row has that time
@@ -366,7 +367,7 @@ def _quotes(text, row):
     if row is None:
         return not re.search(_FIGURE, text)
     if row.status == "missed":
-        text = text.replace(f". Target: {plain(row.required)}", "")
+        text = text.replace(f"; required: {plain(row.required)}", "")
     expected = _cell_of(row)
     if row.id == RowId.MEMORY and text.startswith("One site only; "):
         expected = f"One site only; if a server fails, {plain(row.detail)}"

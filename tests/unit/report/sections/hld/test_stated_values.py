@@ -68,7 +68,7 @@ def test_without_a_distance_no_latency_is_expected_and_the_assumption_is_no_limi
 
     assert latency.startswith("Replication needs a latency of at most 4.3 ms")
     assert "expected" not in latency
-    assert latency.endswith("assume 1 ms.")
+    assert latency.endswith("assumes a link latency of 1 ms.")
 
 
 def with_automatic_links(design):
