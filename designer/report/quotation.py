@@ -1,4 +1,4 @@
-"""Save quote request: the parts of all variants in the price list's columns, for a distributor to price.
+"""Save quotation request: the parts of all variants in the price list's columns, for a distributor to price.
 
 The file leaves the firm, so it holds no prices and none of the client's names. Each row has a quotation key, by which
 ``designer.editing.revision.quoted_prices`` finds its part when the answer is loaded.

@@ -151,7 +151,7 @@ def test_the_search_finds_what_is_out_of_sight(window, workspace) -> None:
         ("export word", "Export…"),
         ("prices", "Enter prices…"),
         ("price list", "Load price list…"),
-        ("quotation", "Save quote request…"),
+        ("quotation", "Save quotation request…"),
     ):
         window.search.box.open_with(window.search.finder.entries(), typed)
         assert window.search.box.shown[0] == first

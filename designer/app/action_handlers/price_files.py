@@ -54,7 +54,7 @@ class PriceFileHandlers(WindowPart):
         name = text(msg_in("file name", "request-for-quotation"))
         suggested = Path(self._context.preferences.last_folder) / f"{name}.xlsx"
         filters = ["Excel (*.xlsx)", "CSV (*.csv)"]
-        ask_save_path(self._window, text(msg("Save quote request")), suggested, filters, chosen=self.save_quotation)
+        ask_save_path(self._window, text(msg("Save quotation request")), suggested, filters, chosen=self.save_quotation)
 
     def save_quotation(self, path: str) -> None:
         place = Path(path)

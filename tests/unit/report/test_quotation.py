@@ -1,4 +1,4 @@
-"""Save quote request, and load the distributor's answer."""
+"""Save quotation request, and load the distributor's answer."""
 
 import csv
 import io

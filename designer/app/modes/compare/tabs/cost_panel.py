@@ -56,7 +56,7 @@ class CostPanel(QWidget):
         tip = msg("Loads your firm's price list, or a distributor's quotation, from Excel or CSV")
         self.load = push_button(context, msg("Load price list…"), self.price_list_asked, tip=tip)
         tip = msg("Saves the parts of all variants for a distributor, without prices or the client's names")
-        self.save = push_button(context, msg("Save quote request…"), self.quotation_asked, tip=tip)
+        self.save = push_button(context, msg("Save quotation request…"), self.quotation_asked, tip=tip)
         for button in (self.load, self.save, self.terms_button):
             button.setFocusPolicy(Qt.FocusPolicy.TabFocus)  # a click leaves the focus in the table
         self.by_category = push_button(context, msg("By category"), tip=msg("Shows where the money goes"))

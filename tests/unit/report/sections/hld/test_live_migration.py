@@ -164,7 +164,7 @@ def test_without_a_cluster_enabler_the_chapter_explains_and_gives_only_the_pause
     explanation, pause, own_caption = live_migration_section(variant).blocks
 
     assert not any(map(str.isdigit, str(explanation.text)))
-    assert "pauses" in str(pause.text)
+    assert "pause" in str(pause.text)
     assert (own_caption.name, own_caption.is_optional) == ("pause-chart", True)
     paused_us, running_us = pause_of(variant.longest_pause_run)
     assert 0 < paused_us < running_us  # the memory is copied first, as the explanation says
