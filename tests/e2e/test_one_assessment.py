@@ -8,7 +8,7 @@ import docx
 import pytest
 
 from designer.assessment.requirement_table.row import RequirementRow, RowId
-from designer.base.texts import ENGLISH
+from designer.base.texts import ENGLISH, sentence_of
 from designer.cli.main import main
 from designer.comparison.compare import compare
 from designer.comparison.requirements import requirements_of
@@ -54,7 +54,9 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     requirements = requirements_of(assessment).rows
     expected = [printed_row(row) for row in requirements if not row.is_plain_result and row.kind != "accepted"]
     expected += [squeezed(row.subject) for row in requirements if row.kind == "accepted"]
-    expected += [squeezed(row.whole_result) for row in requirements if row.id == RowId.PATCHING]
+    for row in requirements:
+        if row.id == RowId.PATCHING:
+            expected += [squeezed(row.result), squeezed(row.detail and sentence_of(row.detail))]
     if len(ids) > 1:
         for row in rows:
             if row.topic in {"node", "site"}:

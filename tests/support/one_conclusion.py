@@ -66,7 +66,8 @@ _OTHER_QUANTITIES = (
     # How a failure's time adds up
     r"waits T( instead of T)? for|hears? nothing from .* for T|includes T of waiting|I/O .*pauses for T",
     r"disk access stalls for T|[Aa]ccess to .* stalls for T",
-    r"includes? T (for that|for replacement hardware|to replace the hardware)|new hardware within T|^T later|elapsed T( downtime T)?",
+    r"includes? T (for that|for replacement hardware|to replace the hardware)",
+    r"new hardware within T|^T later|elapsed T( downtime T)?",
     r"(runs? again|without a restart) after T( to T)?|T, plus T for each wave",
     # A service that protects itself
     r"takes? over (\w+ )?(after|in about) T(, and up to T of data is lost)?",

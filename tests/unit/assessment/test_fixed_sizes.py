@@ -35,7 +35,7 @@ def test_a_set_server_at_a_site_that_has_enough_is_not_blamed():
     for node_id, gib in (("p1", 320), ("s1", 256), ("s2", 256)):
         design = changed(design, "nodes", node_id, memory_mib=gib * 1024, set_values=(ValueKind.MEMORY,))
 
-    named = [str(line).partition(" is fixed")[0] for line in fixed_shortages(Assessment(generate(design)))]
+    named = [str(line).partition(":")[0] for line in fixed_shortages(Assessment(generate(design)))]
 
     assert named == ["Memory (S1 and S2)"]
 

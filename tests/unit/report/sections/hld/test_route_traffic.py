@@ -48,7 +48,7 @@ def test_the_traffic_adds_up_to_the_figure_of_the_requirement_and_of_the_order(c
 
     # The sum is rounded up to two digits, and each part to a whole Mbit/s.
     assert mbit(needed) / 1.1 <= sum(map(mbit, parts.values())) < mbit(needed) + len(parts)
-    assert f"carry {needed}" in order
+    assert f" {needed}," in order or f" {needed}." in order
     # The requirement judges the steady traffic, and calls it the need only if there is no other.
     steady = [rate for title, rate in parts.items() if title not in {"Live migration", "Reserve"}]
     judged = mbit(plain(row.result))
