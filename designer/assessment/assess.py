@@ -233,10 +233,6 @@ class Assessment:
             return ()
         return failure_classes(self.design) if self.idle_count < len(self.design.vms) else ()
 
-    def are_risks_known(self) -> bool:
-        """Whether ``risks`` has been computed, so that reading it takes no time."""
-        return "risks" in vars(self)
-
     @cached_property
     def risks(self) -> tuple[Risk, ...]:
         wiring = wiring_if_running(self.design, self.reliability)

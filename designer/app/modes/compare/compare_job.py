@@ -62,10 +62,18 @@ def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
     return ranking
 
 
-def for_risks(first_id: str, variant: Assessment) -> None:
+def for_risks(first_id: str | None, variant: Assessment) -> None:
     """Compute the risks of the variant that ranks first. That evaluates many combinations of failures."""
     if variant.design.id == first_id:
         _ = variant.risks
+
+
+def ranking_with_risks(project: Project, variants: Sequence[Assessment]) -> Ranking:
+    """Return :func:`ranking_of`, with the risks that the card lists."""
+    ranking = ranking_of(project, variants)
+    if ranking.recommendation is not None:
+        _ = ranking.recommendation.risks
+    return ranking
 
 
 def improved_ranking_of(project: Project, ranking: Ranking, words: DefaultNames) -> Ranking:
@@ -84,10 +92,10 @@ def without_matrices(ranking: Ranking) -> Ranking:
 
 
 def for_details(variant: Assessment) -> None:
-    """Compute what the other tabs and the document will need.
+    """Compute what the other tabs, a ranking at other prices and the document will need.
 
     Doing so now is cheap, because the verdicts are still at hand.
     """
     overview_of(tabulate((variant,)))
     if can_be_ranked(variant):
-        _ = variant.targets
+        _ = variant.risks, variant.targets

@@ -105,13 +105,11 @@ class Comparer(QObject):
             if has_availability_target(self._assessed(designs)):  # only then does the ranking need the downtime
                 yield from self._prepare(designs, compare_job.for_availability_target, 0.2, workers)
             yield from self._prepare(designs, compare_job.for_recommendation, 0.3, workers)
-        (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
-        first_id = ranking.recommendation and ranking.recommendation.design
-        if first_id and not self._kept[first_id].are_risks_known():
-            self.ranked_without_risks.emit(ranking)
-            yield from self._prepare(designs, partial(compare_job.for_risks, first_id), 0.4, workers)
-            # A worker returns copies of the assessments, and the recommendation must refer to the one with the risks.
             (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
+            self.ranked_without_risks.emit(ranking)
+            first_id = ranking.recommendation and ranking.recommendation.design
+            yield from self._prepare(designs, partial(compare_job.for_risks, first_id), 0.4, workers)
+        (ranking,) = yield [partial(compare_job.ranking_with_risks, project, self._assessed(designs))], False
         self.ranked.emit(ranking)
         if due:
             yield from self._prepare(due, compare_job.for_details, 0.6, workers)

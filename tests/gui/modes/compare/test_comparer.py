@@ -5,7 +5,6 @@ from multiprocessing import active_children
 
 import pytest
 from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QToolButton
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.compare import compare_job, comparer
@@ -81,18 +80,6 @@ def test_a_price_ranks_at_once_without_assessing(page, controller, assessed):
     assert (assessed, page.is_stale) == ([], False)
     assert page.comparison.assessments[0].cost is not None
     assert conclusions(page.comparison) == conclusions(compare(controller.project))
-
-
-def test_a_variant_gets_its_risks_once_it_ranks_first(page, controller):
-    def with_risks():
-        return [variant.design.id for variant in page.comparison.assessments if variant.are_risks_known()]
-
-    assert with_risks() == [page.comparison.recommendation.design] == ["two-plus-one"]
-
-    page.choose(("one-plus-one",))
-
-    assert with_risks() == ["one-plus-one"]
-    assert page.card.findChild(QToolButton, "risks") is not None
 
 
 def test_other_reliability_figures_assess_every_variant_again(page, controller, assessed):
